@@ -38,7 +38,9 @@ export const DERIVED_OF_NODES = {
     phase: text,
     reason: error,
     also: optional(error),
+    /** how many errors its checks found besides those two, and which */
     more: count,
+    others: optional(list(error)),
     holder: optional(text),
     needs: startNeeds,
     about: oneOf('version', 'image', 'config', 'machine', 'control-plane', 'other'),

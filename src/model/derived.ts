@@ -205,7 +205,16 @@ export const DERIVED = {
     /** the lines stand in an excerpt, which somebody cut out because of them */
     pasted: flag,
   },
-  'etcd.slow-apply': { member: memberName, worst: duration, count, pasted: flag },
+  'etcd.slow-apply': {
+    member: memberName,
+    worst: duration,
+    count,
+    pasted: flag,
+    /** where an excerpt holds more slow requests of that member than these: how many at least (those of one second may count as one), since when, and the slowest */
+    inAll: optional(count),
+    since: optional(time),
+    worstOfAll: optional(duration),
+  },
   'certificate.validity': {
     /** of an expired one: when the last of those on its machine ended, if on a later day; and its name, if it is an authority */
     lastEnd: optional(time),
@@ -227,7 +236,7 @@ export const DERIVED = {
     /** a kubelet's client certificate for the API server, which the kubelet renews itself while it is still valid */
     kubelet: flag,
     /** the machine's files already contain valid certificates, but a process uses those it loaded earlier */
-    files: orNull(oneOf('renewed', 'listed-new')),
+    files: orNull(oneOf('renewed', 'listed-new', 'serving')),
     state: oneOf('valid', 'expired', 'not-yet-valid'),
     basis: oneOf('certificate', 'listing', 'log'),
   },
@@ -250,7 +259,7 @@ export const DERIVED = {
     dialled: flag,
     /** who refuses whose certificate */
     refusal: optional(orNull(words)),
-    files: orNull(oneOf('renewed', 'listed-new')),
+    files: orNull(oneOf('renewed', 'listed-new', 'serving')),
   },
   /** `duration`: how long nobody held the lease; null when another instance may have held it whose logs are missing */
   'k8s-lease.lost': {

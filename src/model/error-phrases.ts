@@ -151,4 +151,9 @@ export const ERROR_PHRASES = {
   'the node has no range for pods: the cluster was set up without --pod-network-cidr, or the controller manager hands out none':
     '节点没有 Pod 网段：创建集群时未指定 --pod-network-cidr，或 controller manager 未分配网段',
   'the command has words too many: mostly a backslash that was copied with the line break behind it': '命令多出了参数：通常是复制时带入了换行前的反斜杠',
+  'the API server answered that it was starting or stopping': 'API server 回应称其正在启动或停止',
+  'the node’s name is longer than the 63 characters that a label may have': '节点名称超过了标签允许的 63 个字符',
+  'the configuration of the network plugin was removed from /etc/cni/net.d': '/etc/cni/net.d 中网络插件的配置已被删除',
+  'its unit is masked, so that nothing can start it': '其 unit 已被屏蔽（masked），无法启动',
+  'etcd holds objects as {name}, which this API server does not know': 'etcd 中存有 {name} 版本的对象，而此 API server 不认识该版本',
 } as const;

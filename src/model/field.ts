@@ -6,6 +6,7 @@ import type { EpochMicros, Micros } from './time.ts';
 export type FieldKind =
   | 'text'
   | 'error'
+  | 'errors'
   | 'texts'
   | 'member'
   | 'members'
@@ -95,7 +96,7 @@ export function optional<Value>(field: Field<Value>): OptionalField<Value> {
 }
 
 export function list<Value>(of: Field<Value>): Field<readonly Value[]> {
-  const kind = of.kind === 'member' ? 'members' : of.kind === 'texts' ? 'other' : 'texts';
+  const kind = of.kind === 'member' ? 'members' : of.kind === 'error' ? 'errors' : of.kind === 'texts' ? 'other' : 'texts';
   return { kind, holds: (value): value is readonly Value[] => Array.isArray(value) && value.every(of.holds) };
 }
 

@@ -46,4 +46,6 @@ export const NOW_PHRASES = {
   'the alarm {alarm} was cleared': '告警 {alarm} 已解除',
   'the disk is fast enough for etcd: 99 of 100 fdatasyncs took up to {took}': '磁盘对 etcd 足够快：99% 的 fdatasync 耗时不超过 {took}',
   '{member} healthy by its own word': '{member} 自述健康',
+  '{n} of {all} nodes ready; {names} joined within the last two minutes, and a node is not ready before its pod network is':
+    '{all} 个节点中 {n} 个就绪；{names} 在两分钟内刚加入，Pod 网络就绪之前节点不会就绪',
 } as const;

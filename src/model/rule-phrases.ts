@@ -125,4 +125,21 @@ export const RULE_PHRASES = {
   'See whether it answers again. Defragment one member at a time, in a quiet hour.': '查看其是否已恢复应答。碎片整理应在低峰期逐个成员进行。',
   '{summary} That is over: the installer was still at work then, and came to its end.': '{summary}该问题已结束：当时安装程序仍在运行，随后已顺利完成。',
   'A setting does not fit': '某项配置不匹配',
+  '{summary} With them, etcd answered further down.': '{summary}补上之后，etcd 在后文正常应答。',
+  '{summary} Its last line: “{text}”.': '{summary}其最后一行日志：“{text}”。',
+  'its last line': '其最后一行日志',
+  'The list of members holds that address, as {member}; “started” there does not mean that it runs.':
+    '成员列表中有该地址，ID 为 {member}；其中的 “started” 并不表示它正在运行。',
+  'If that machine was wiped, its member is left over: it has to be removed before the machine can join again. First see that the others answer.':
+    '若该机器已被清空，其成员即为残留：须先移除，该机器才能重新加入。请先确认其他成员均能应答。',
+  'That is the probe behind “kubectl get cs” alone: the API server lists nodes, so it does reach etcd.':
+    '失败的只是 “kubectl get cs” 所用的探测：API server 能列出节点，说明它可以访问 etcd。',
+  'Ask etcd itself, with its certificates, before anything is changed on it.': '在改动 etcd 之前，先携带证书直接询问它。',
+  'It was asked at port {port}, while an API server usually listens at 6443: the client’s kubeconfig may be wrong.':
+    '访问的端口是 {port}，而 API server 通常监听 6443：客户端的 kubeconfig 可能有误。',
+  'See which address the client’s kubeconfig names, and compare its port with that of the API server.':
+    '查看客户端 kubeconfig 中的地址，并将其端口与 API server 的端口比对。',
+  'etcdctl asked at port {port}, which is the API server’s; etcd serves its clients at 2379.':
+    'etcdctl 访问的端口 {port} 属于 API server；etcd 的客户端端口是 2379。',
+  'Ask again at the port of etcd.': '改用 etcd 的端口重新访问。',
 } as const;

@@ -4,22 +4,26 @@ import type { FactMap } from '../model/fact.ts';
 const TYPED =
   /^(?:.{0,200}?(?:[$#%>]| --|\xe2\x9e\x9c|\xe2\x9c\x96) +| *)(?:sudo )?(?:\w+=\S+ )*(?:\S*\/)?etcdctl (?=.*\b(?:member|endpoint|cluster-health|alarm|snapshot save|defrag|get|put|ls)\b).*$/gm;
 
-/** Flags of both APIs, and their variables. They count wherever they stand: a variable or an alias may have been set further up. */
+/** Flags of both APIs, and their variables. Outside a command they count for all: a variable or an alias may have been set. */
 const CA = /--(?:cacert|ca-file)\b|\bETCDCTL_CA|\binsecure-skip-tls-verify\b/;
 const CERT = /--cert(?:-file)?[= ]|\bETCDCTL_CERT/;
 /** What stands for flags that were left out, or may hold them. */
 const MORE_FLAGS = /\.\.\.|\xe2\x80\xa6|\s"?\$[{(\w]|\s[<[]/;
 
-/** What the commands of etcdctl in a text give it for TLS; null when there is no such command, or one is not shown whole. The text is bytes read as Latin-1. */
-export function etcdctlCalls(text: string): FactMap['etcdctl.called'] | null {
+/** A server's own flags, as `ps` and its unit show them. */
+const OF_SERVER = /^.*\betcd +--.*$/gm;
+
+/** What each command of etcdctl in a text gives it for TLS, and where it stands; none where one is not shown whole. The text is bytes read as Latin-1. */
+export function etcdctlCalls(text: string): readonly (readonly [FactMap['etcdctl.called'], offset: number])[] {
   // a task of ansible's has its variables elsewhere
-  if (!text.includes('etcdctl ') || text.includes('] => {') || text.includes('! => {')) return null;
-  const typed = text.replace(/\\\r?\n/g, ' ').match(TYPED) ?? [];
-  if (typed.length === 0 || typed.some((line) => MORE_FLAGS.test(line.slice(line.lastIndexOf('etcdctl '))))) return null;
-  return {
-    ca: CA.test(text),
-    cert: CERT.test(text),
-    https: typed.some((line) => line.includes('https://')),
-    http: typed.some((line) => line.includes('http://')),
-  };
+  if (!text.includes('etcdctl ') || text.includes('] => {') || text.includes('! => {')) return [];
+  const joined = text.replace(/\\\r?\n/g, (broken) => ' '.repeat(broken.length));
+  const typed = [...joined.matchAll(TYPED)];
+  if (typed.some(([line]) => MORE_FLAGS.test(line.slice(line.lastIndexOf('etcdctl '))))) return [];
+  const around = joined.replace(TYPED, '').replace(OF_SERVER, '');
+  const [ca, cert] = [CA.test(around), CERT.test(around)];
+  return typed.map(({ 0: line, index }) => [
+    { ca: ca || CA.test(line), cert: cert || CERT.test(line), https: line.includes('https://'), http: line.includes('http://') },
+    index,
+  ]);
 }

@@ -175,8 +175,7 @@ export class EntrySink implements ParseSink {
     const text = Buffer.from(head.buffer, head.byteOffset, head.byteLength).toString('latin1');
     const where = { at: null, meaning: 'observed', source: source.id, place: { line: null, offset: 0, length: 0 } } as const;
     for (const [name, times] of distributionsNamed(`${path}\n${text}`)) this.fact('distribution.named', { name, times }, where);
-    const calls = etcdctlCalls(text);
-    if (calls !== null) this.fact('etcdctl.called', calls, where);
+    for (const [given, offset] of etcdctlCalls(text)) this.fact('etcdctl.called', given, { ...where, place: { ...where.place, offset } });
   }
 
   private flush(): void {

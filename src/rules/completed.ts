@@ -19,6 +19,7 @@ import { isSymptom, reasonFor, type Others } from './reason-of.ts';
 import { saidBeside } from './said-beside.ts';
 import { withClue } from './shown-besides.ts';
 import { spokenOf } from './spoken-of.ts';
+import { atWrongPort } from './wrong-port.ts';
 
 /** Citations of a finding that are read. */
 const READ = 3;
@@ -38,20 +39,27 @@ export function completed(finding: Finding, others: Others, context: RuleContext
   if (finding.severity === 'info' && finding.rule !== 'tls-error') return finding;
   const { lang } = context;
   const cited = finding.evidence.slice(0, READ).flatMap(({ ref }) => recordAt(ref, reader) ?? []);
-  const mistaken = miscalled(finding, cited, context);
+  const mistaken = atWrongPort(finding, cited, context) ?? miscalled(finding, cited, context);
   if (mistaken !== null) return mistaken;
   // a lost lease cites the failed renewals before it, and does not say why they failed
   const symptoms = finding.rule === 'lease-lost' ? cited.filter(isSymptom) : cited;
-  const beside = reasonFor(finding, symptoms, others, reader, lang) ?? saidBeside(finding, cited, others.harmless, reader, lang);
+  const found = reasonFor(finding, symptoms, others, reader, lang) ?? saidBeside(finding, cited, others.harmless, reader, lang);
+  const beside = found?.isLast === true ? null : found;
   // who is turned away may be anybody; who is so for a certificate of this cluster is not
   if (finding.severity === 'info' && (beside === null || !OWN_FAULT.has(causeOf(messageOf(beside.text))))) return finding;
   const names = named(finding, beside !== null && isSilence(messageOf(beside.text)) ? [...cited, beside.text] : cited, context);
   const reason = beside?.text ?? cited.filter((line) => !isSymptom(line)).toSorted((a, b) => specificityOf(messageOf(a)) - specificityOf(messageOf(b)))[0];
-  const look = [reason, cited[0]].map((line) => firstLook(messageOf(line ?? ''), finding, context, line === beside?.text)).find((one) => one !== null) ?? null;
+  const look =
+    [reason, cited[0], stateOf(finding)].map((line) => firstLook(messageOf(line ?? ''), finding, context, line === beside?.text)).find((one) => one !== null) ??
+    null;
   let { summary, evidence } = finding;
   if (names.length > 0) summary = wordsIn(lang, phrase('{summary} Named there: {whom}.', { summary, whom: names.join(', ') }));
+  if (found?.isLast === true) {
+    summary = wordsIn(lang, phrase('{summary} Its last line: “{text}”.', { summary, text: quoted(found.text) }));
+    evidence = [...evidence, { ref: found.ref, at: null, why: phrase('its last line') }];
+  }
   if (beside !== null) {
-    const text = gist(printable(quotable(messageOf(beside.text))), QUOTED);
+    const text = quoted(beside.text);
     const known = knownError(messageOf(beside.text));
     const why = known === null ? phrase('“{text}”', { text }) : phrase('{reason} (“{text}”)', { reason: known, text });
     summary = wordsIn(lang, phrase(beside.isSure ? '{summary} The reason stands beside it: {why}.' : '{summary} The likely reason: {why}.', { summary, why }));
@@ -77,6 +85,14 @@ export function completed(finding: Finding, others: Others, context: RuleContext
   };
   return withClue(whole, cited, context);
 }
+
+/** How a command says that a part stands, where that takes several of its lines. */
+function stateOf({ evidence: [first] }: Finding): string | undefined {
+  const state = typeof first?.why === 'object' ? first.why.with['state'] : undefined;
+  return typeof state === 'string' ? state : undefined;
+}
+
+const quoted = (line: string): string => gist(printable(quotable(messageOf(line))), QUOTED);
 
 /** An installer's step that failed is no program whose log or container could be looked at. */
 const isReplaced = (command: string | null, look: Finding['remediation'][number], { rule }: Finding): boolean =>

@@ -57,7 +57,7 @@ function value(raw: unknown, kind: FieldKind, where: string): unknown {
 
 /** Flags left out are false, lists empty, everything else unknown. */
 function absent(kind: FieldKind): unknown {
-  return kind === 'flag' ? false : kind === 'texts' || kind === 'members' ? [] : null;
+  return kind === 'flag' ? false : kind === 'texts' || kind === 'members' || kind === 'errors' ? [] : null;
 }
 
 function dataOf(fact: RawExampleFact): Readonly<Record<string, unknown>> {

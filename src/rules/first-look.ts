@@ -224,6 +224,26 @@ const LOOKS: readonly Look[] = [
   },
   {
     rules: null,
+    causes: null,
+    of: /(?:\bis |\bLoaded: |^)masked\b/,
+    step: {
+      en: 'Find out who masked it, and why. If it is to run: systemctl unmask, then start it.',
+      zh: '查明是谁、为何屏蔽了它。若需运行：先 systemctl unmask，再启动。',
+    },
+    command: '{shell}systemctl list-unit-files --state=masked',
+  },
+  {
+    rules: null,
+    causes: ['not-yet-valid'],
+    of: null,
+    step: {
+      en: 'Compare the clock there with a right one: it is behind the time at which the certificate was made. No certificate needs renewing.',
+      zh: '将该处时钟与准确时钟比对：它落后于证书的签发时间。无需续期任何证书。',
+    },
+    command: '{clock}',
+  },
+  {
+    rules: null,
     causes: ['usage'],
     of: null,
     step: {

@@ -15,6 +15,8 @@ const OF_SERVER = /\.go:\d+\] |\w\[\d+\]: | [IWEC] \| |"caller":"(?:embed|etcdse
 /** What etcdctl prints when it got through. */
 const ANSWERS = ['etcdctl.done', 'member.listed', 'endpoint.status', 'endpoint.health'];
 
+const FAILURES = ['endpoint.health', 'endpoint.status-failed', 'etcdctl.failed'];
+
 interface Mistake {
   readonly causes: readonly (Cause | null)[];
   /** `wasAnswered`: other commands got through as they were */
@@ -61,20 +63,39 @@ export function miscalled(finding: Finding, cited: readonly string[], context: R
   if (entry === undefined || !OF_REQUESTS.has(rule) || finding.causes.length > 0) return null;
   // a server's own lines may be about any client
   if (cited.some((line) => OF_SERVER.test(line))) return null;
-  const given = context.facts('etcdctl.called').find((fact) => fact.evidence[0]?.ref.entry === entry)?.data;
-  const wasAnswered = ANSWERS.some((type) => context.facts(type).some(({ data }) => data['healthy'] !== false));
-  const causes = new Set(cited.map((line) => causeOf(messageOf(line))));
+  const offsetOf = ({ evidence: [own] }: Pick<Finding, 'evidence'>): number => (own?.ref.entry === entry ? own.ref.offset : NaN);
+  const calls = context.facts('etcdctl.called').filter((fact) => offsetOf(fact) >= 0);
+  const callAbove = (one: Pick<Finding, 'evidence'>): RuleFact | undefined => calls.findLast((call) => offsetOf(call) <= offsetOf(one)) ?? calls[0];
+  const given = callAbove(finding)?.data;
+  const answers = ANSWERS.flatMap((type) => context.facts(type)).filter(({ data }) => data['healthy'] !== false);
+  const wasAnswered = answers.some((answer) => isBare(callAbove(answer)?.data ?? {}));
+  // etcdctl logs the reason in one line, and ends with a timeout in the next
+  const errors = FAILURES.flatMap((type) => context.facts(type)).flatMap((one) => (offsetOf(one) === offsetOf(finding) ? (one.data['error'] ?? []) : []));
+  const causes = new Set([...cited.map(messageOf), ...errors.map(String)].map(causeOf));
   const mistake =
     given === undefined || causes.has('refused')
       ? undefined
       : MISTAKES.find((one) => one.causes.some((cause) => causes.has(cause)) && one.holds(given, wasAnswered));
   if (mistake === undefined) return null;
   const { lang } = context;
+  const title = mistake.title === undefined || rule === 'backup-failed' ? finding.title : wordsIn(lang, mistake.title);
+  const summary = wordsIn(lang, phrase('{before} {next}', { before: finding.summary, next: mistake.says }));
+  const isBelow = (answer: RuleFact): boolean => evidence.every((line) => offsetOf({ evidence: [line] }) < offsetOf(answer));
+  const [mended] = answers.find((answer) => isBelow(answer) && !mistake.holds(callAbove(answer)?.data ?? {}, false))?.evidence ?? [];
+  if (mended !== undefined && mistake.title !== undefined && rule !== 'backup-failed')
+    return {
+      ...finding,
+      severity: 'info',
+      title,
+      summary: wordsIn(lang, phrase('{summary} With them, etcd answered further down.', { summary })),
+      evidence: [...evidence, { ...mended, why: phrase('a later attempt succeeds') }],
+      remediation: [],
+    };
   const command = renderCommand('{memberHealth}', joinedOf(finding), context);
   return {
     ...finding,
-    title: mistake.title === undefined || rule === 'backup-failed' ? finding.title : wordsIn(lang, mistake.title),
-    summary: wordsIn(lang, phrase('{before} {next}', { before: finding.summary, next: mistake.says })),
+    title,
+    summary,
     remediation: [
       { step: wordsIn(lang, ASK_AGAIN), command, risk: 'none', riskNote: null },
       ...remediation.filter((one, at) => one.command !== command || at === remediation.length - 1),

@@ -50,7 +50,7 @@ export const MEND_NODE = [
       zh: '更正容器运行时的配置后重启。containerd 的 cgroup 驱动由 runc 选项中的 SystemdCgroup 决定，而非 systemd_cgroup。',
     },
     when: { needs: 'runtime-setting' },
-    command: '{shell}cat /etc/containerd/config.toml /etc/docker/daemon.json',
+    command: '{shell}cat /etc/containerd/config.toml /etc/docker/daemon.json /etc/crio/crio.conf /etc/crio/crio.conf.d/*',
     risk: 'none',
   },
   {

@@ -7,6 +7,7 @@ import type { EvidenceReader } from '../model/ports.ts';
 import { recordAt } from '../model/records.ts';
 import { programOfUnit } from '../model/units.ts';
 import { API_AT_WORK, ETCD_AT_WORK } from '../timeline/at-work.ts';
+import { hostOf, hostPort, isLoopback } from '../timeline/identity/addresses.ts';
 import { COMES_UP, POLL, REPEATED, SETTLED } from '../timeline/limits.ts';
 import { endsRun, isOfTool } from '../timeline/task-done.ts';
 import { turnedBetween } from './asked-again.ts';
@@ -145,6 +146,8 @@ function cameLater({ example, sentence }: Complaint, reader: EvidenceReader): bo
   }
   const awaited = /^Waiting for (\w+) startup\b/.exec(sentence)?.[1];
   if (awaited !== undefined) return reader.surroundings(example, 0, AFTER).some(({ text }) => text.includes(`${awaited} is now running`));
+  const mode = /\bEntering ([a-z ]+ mode)\b/.exec(sentence)?.[1];
+  if (mode !== undefined) return /\bExiting /.test(reader.surroundings(example, 0, AFTER).findLast(({ text }) => text.includes(mode))?.text ?? '');
   if (sentence.includes('network is unreachable')) return reader.surroundings(example, 0, AFTER).some(({ text }) => LINK_UP.test(text));
   const server = /\bServer \S+ is(?= DOWN\b)/.exec(reader.text(example) ?? '')?.[0];
   if (server !== undefined)
@@ -337,7 +340,8 @@ function isOfFailedTry({ example, at }: Complaint, context: RuleContext): boolea
 /** True for what etcdctl said before a check of health that it ends with, and in which all answered. */
 function isAskedAgain(complaint: Complaint, context: RuleContext): boolean {
   if (complaint.component !== 'etcdctl' || !SILENCE.has(causeOf(complaint.sentence))) return false;
-  const last = new Map(context.facts('endpoint.health').map((fact) => [fact.data['endpoint'], fact]));
+  const serverOf = (endpoint: string): string => (isLoopback(hostOf(endpoint)) ? '' : hostPort(endpoint));
+  const last = new Map(context.facts('endpoint.health').map((fact) => [serverOf(String(fact.data['endpoint'])), fact]));
   return last.size > 0 && [...last.values()].every((fact) => isGood(fact) && isLater(fact, { ...complaint, last: null }));
 }
 

@@ -16,11 +16,12 @@ import { ONE_TASK } from '../timeline/limits.ts';
 import { isMeanwhile, saysSame, wholeLine } from './complaint-lines.ts';
 import { programIn } from './programs.ts';
 
-/** A line that tells why. `isSure`: it stands beside the symptom, and is of the same program or thing. */
+/** A line that tells why. `isSure`: it stands beside the symptom, and is of the same program or thing. `isLast`: it only tells how far a program got. */
 export interface Reason {
   readonly ref: EvidenceRef;
   readonly text: string;
   readonly isSure: boolean;
+  readonly isLast?: true;
 }
 
 /** The complaints that no other finding accounts for, and those that are known to tell nothing. */
@@ -49,7 +50,7 @@ const TOPICS: ReadonlyMap<string, RegExp | null> = new Map([
 ]);
 
 /** A program's last words, whatever they are; and what systemd could not do for it. */
-const LAST_WORDS =
+export const LAST_WORDS =
   /\blevel=fatal\b|"level":"(?:fatal|panic)"|\bFATAL?\b(?!: Module aufs)|^F\d{4} \d\d:|^\s*\[ERROR \w+\]|\.service: Failed to (?:load|run|execute|set up)\b/;
 
 /** What the side that failed sees, while another knows why. */

@@ -116,6 +116,7 @@ export function valueOf(joined: Joined, rule: Rule, history: History, lang: Lang
   const shown = values.flatMap((value) => {
     const said = typeof value === 'string' ? words[value] : undefined;
     if (said !== undefined) return [inLang(said, lang)];
+    if (kind === 'errors' && Array.isArray(value)) return value.flatMap((item: unknown) => one(item, 'error', format, lang, history) ?? []);
     if (Array.isArray(value) && !value.some((item) => Array.isArray(item))) return value.map((item) => memberOnNode(history, String(item)));
     return one(value, kind, format, lang, history) ?? [];
   });

@@ -3,15 +3,17 @@ import { causeOf, isOfAnyRequest, isTls, knownError, specificityOf, type Cause }
 import type { Finding } from '../model/finding.ts';
 import type { Lang } from '../model/lang.ts';
 import { messageOf, tellerOf } from '../model/line-message.ts';
+import { meaningOf } from '../model/meanings.ts';
 import { INSTALLER_GAVE_UP, STEP_FAILED } from '../model/meanings/operators.ts';
 import { FAILS, SILENCE } from '../model/meanings/words.ts';
 import { wordsIn } from '../model/phrases.ts';
 import type { EvidenceReader } from '../model/ports.ts';
+import { quotable } from '../model/quotable.ts';
 import { recordAt } from '../model/records.ts';
 import { startNeeds } from '../model/start-needs.ts';
 import { saysSame } from './complaint-lines.ts';
 import { programIn } from './programs.ts';
-import { isEnd, isOfManager, isOwnOfEtcd, isSymptom, WAITED_IN_VAIN, type Reason } from './reason-of.ts';
+import { isEnd, isOfManager, isOwnOfEtcd, isSymptom, LAST_WORDS, WAITED_IN_VAIN, type Reason } from './reason-of.ts';
 
 /** Lines around a finding's first in which an error is looked for: about a screen. */
 const SCREEN = 25;
@@ -31,9 +33,12 @@ const ASK_WHY: ReadonlySet<string> = new Set([
 /** What is then started by hand has other settings than the server that failed. */
 const BY_HAND = /[$#] (?:sudo )?(?:\S*\/)?(?:etcd|kubelet|kube-[a-z-]+)(?: |$)/;
 
+/** What a kubelet says whatever is wrong with the network plugin. */
+const NO_NETWORK = /\bnetwork plugin is not ready\b|\bno valid networks found\b/;
+
 function saysNoWhy(line: string): boolean {
   const text = messageOf(line);
-  return isOfManager(line) || (isSymptom(line) && knownError(text) === null) || (SILENCE.has(causeOf(text)) && isOfAnyRequest(text));
+  return isOfManager(line) || NO_NETWORK.test(text) || (isSymptom(line) && knownError(text) === null) || (SILENCE.has(causeOf(text)) && isOfAnyRequest(text));
 }
 
 /** They follow from what does not run, or are about somebody else. */
@@ -43,10 +48,14 @@ const NO_REASON: ReadonlySet<Cause | null> = new Set<Cause | null>(['members', '
 function isMendable(line: string): boolean {
   const text = messageOf(line);
   const cause = causeOf(text);
-  // no pod starts without that image
-  if (/\bget sandbox image\b/.test(text)) return true;
+  // no pod starts without that image, or that program
+  if (/\bget sandbox image\b|\bfailed to find plugin\b/.test(text)) return true;
   return knownError(text) !== null && !isOfAnyRequest(text) && startNeeds.holds(cause) && !NO_REASON.has(cause);
 }
+
+/** A member that is only slow is not missed for that; whoever misses one is slow. */
+const isEtcdsOwnReason = (line: string): boolean =>
+  isOwnOfEtcd(line) && causeOf(messageOf(line)) === null && meaningOf(messageOf(line), '')?.tells.startsWith('slow-') !== true;
 
 /** An installer's last line tells which of its steps failed. */
 const isClosing = (line: string): boolean => INSTALLER_GAVE_UP.test(line) || STEP_FAILED.test(line) || /^\s*FATA(?:\[\d+\]|L) /.test(line);
@@ -107,16 +116,45 @@ export function saidBeside(finding: Finding, cited: readonly string[], harmless:
   const printed = EXITED.test(cited[0] ?? '') ? lastOfStderr(screen, first.ref) : undefined;
   if (printed !== undefined) return printed;
   const [best] = lines
-    .filter(({ text }) => isMendable(text) || (rule === 'member-down' && isOwnOfEtcd(text) && causeOf(messageOf(text)) === null) || (gaveUp && isRefusal(text)))
+    .filter(({ text }) => isMendable(text) || (rule === 'member-down' && isEtcdsOwnReason(text)) || (gaveUp && isRefusal(text)))
     .toSorted((a, b) => specificityOf(messageOf(a.text)) - specificityOf(messageOf(b.text)));
-  if (best !== undefined) return summary.includes(wordsIn(lang, knownError(messageOf(best.text)) ?? '')) ? null : best;
+  const untold = (one: Reason | null): Reason | null => {
+    const known = knownError(messageOf(one?.text ?? ''));
+    return known !== null && summary.includes(wordsIn(lang, known)) ? null : one;
+  };
+  if (best !== undefined) return knownError(messageOf(best.text)) === null ? null : untold(best);
   // an installer's error may be any, and stands right above its last line
   const next = gaveUp ? aboveClosing(lines, first.ref.offset) : undefined;
   if (next !== undefined) return next;
   const program = isEnd(rule) && cited.every(isOfManager) ? programIn(messageOf(cited[0] ?? ''), 'other')?.replace('.service', '') : undefined;
-  return program === undefined ? null : (lines.findLast(({ text }) => isLastWordOf(program, text)) ?? null);
+  const own = program === undefined ? undefined : lines.findLast(({ text }) => isLastWordOf(program, text));
+  return own ?? untold(lines.findLast(({ text }) => isEnd(rule) && isFatal(text)) ?? (program === undefined ? null : lastLineOf(program, lines, screen)));
 }
+
+/** Whoever ends with an error of its own, on the screen of an end that has none. */
+const isFatal = (line: string): boolean => LAST_WORDS.test(line) && !isClosing(line) && !SILENCE.has(causeOf(messageOf(line)));
 
 /** Go's programs print their name before the error with which they end; others have a level for it, or miss a socket of their own machine. */
 const isLastWordOf = (program: string, text: string): boolean =>
   text.startsWith(`${program}: `) || (tellerOf(text)?.startsWith(program) === true && /\bCRITICAL\b|\.sock\b.*(?:refused|no such file)/.test(text));
+
+/** What a unit's program wrote last, whatever that is: right above the word of its end, or where the text ends. */
+function lastLineOf(program: string, lines: readonly Reason[], screen: ReturnType<EvidenceReader['surroundings']>): Reason | null {
+  const written = screen.filter(({ text }) => text.trim() !== '');
+  const last = written.findLast(({ text }, at) => {
+    const next = written[at + 1]?.text;
+    const isEnded = next === undefined ? screen.length <= SCREEN : isOfManager(next) && ENDS.test(next);
+    const teller = tellerOf(text)?.replace(/\.sh$/, '');
+    return isEnded && teller !== undefined && (teller.startsWith(program) || program.startsWith(`${teller}-`));
+  });
+  const found = lines.find(({ ref }) => ref.offset === last?.offset);
+  if (found === undefined || !SENTENCE.test(quotable(found.text))) return null;
+  const text = messageOf(found.text);
+  return knownError(text) !== null && !isOfAnyRequest(text) ? found : { ...found, isLast: true };
+}
+
+/** A line of a stack trace is none. */
+const SENTENCE = /\b[a-z]{2,} [a-z]{2,} \S/i;
+
+/** How systemd begins to tell of an end that nobody asked for. */
+const ENDS = /\bprocess exited, code=|\bFailed with result\b|\boperation timed out\b/i;

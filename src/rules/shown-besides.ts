@@ -1,4 +1,4 @@
-import { causeOf } from '../model/error-words.ts';
+import { causeOf, isTls } from '../model/error-words.ts';
 import type { Finding } from '../model/finding.ts';
 import { messageOf } from '../model/line-message.ts';
 import { phrase, wordsIn, type Phrase } from '../model/phrases.ts';
@@ -11,7 +11,7 @@ import { joinedOf } from './group.ts';
 interface Clue {
   /** the fact that shows it; `cited`: the first lines of the finding */
   readonly find: (finding: Finding, cited: readonly string[], context: RuleContext) => RuleFact | undefined;
-  readonly says: Phrase;
+  readonly says: Phrase | ((shown: RuleFact['data']) => Phrase);
   readonly step: Phrase;
   readonly command: string;
 }
@@ -48,19 +48,39 @@ const CLUES: readonly Clue[] = [
     step: phrase('See whether the new member runs, with the settings that “member add” printed.'),
     command: '{etcdState}',
   },
+  {
+    find: ({ rule }, [line = ''], context) =>
+      rule !== 'kubeadm-failed' || !line.includes('check-etcd')
+        ? undefined
+        : context.facts('member.listed').findLast(({ data }) => [data['clientUrls']].flat().some((url) => line.includes(String(url)))),
+    says: ({ member }) =>
+      phrase('The list of members holds that address, as {member}; “started” there does not mean that it runs.', { member: String(member) }),
+    step: phrase(
+      'If that machine was wiped, its member is left over: it has to be removed before the machine can join again. First see that the others answer.',
+    ),
+    command: '{memberHealth}',
+  },
+  {
+    find: (_finding, [line = ''], context) =>
+      /^\s*etcd-\d+ +Unhealthy\b/.test(line) && isTls(causeOf(line)) ? context.facts('node.listed').find(({ data }) => data['status'] === 'Ready') : undefined,
+    says: phrase('That is the probe behind “kubectl get cs” alone: the API server lists nodes, so it does reach etcd.'),
+    step: phrase('Ask etcd itself, with its certificates, before anything is changed on it.'),
+    command: '{memberHealth}',
+  },
 ];
 
 /** A finding with what other commands of the session show of its reason. */
 export function withClue(finding: Finding, cited: readonly string[], context: RuleContext): Finding {
   if (finding.causes.length > 0) return finding;
   for (const { find, says, step, command } of CLUES) {
-    const [shown] = find(finding, cited, context)?.evidence ?? [];
-    if (shown === undefined) continue;
+    const fact = find(finding, cited, context);
+    const shown = fact?.evidence[0];
+    if (fact === undefined || shown === undefined) continue;
     const { lang } = context;
     const look = { step: wordsIn(lang, step), command: renderCommand(command, joinedOf(finding), context), risk: 'none', riskNote: null } as const;
     return {
       ...finding,
-      summary: wordsIn(lang, phrase('{before} {next}', { before: finding.summary, next: says })),
+      summary: wordsIn(lang, phrase('{before} {next}', { before: finding.summary, next: typeof says === 'function' ? says(fact.data) : says })),
       evidence: [...finding.evidence, { ...shown, why: phrase('it says so') }],
       remediation: [look, ...finding.remediation],
     };

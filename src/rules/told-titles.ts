@@ -73,7 +73,11 @@ const TITLES: readonly (readonly [rule: string, holds: (told: Told) => boolean, 
   ['restart-loop', ({ said }) => OF_A_POD.test(said) && !OF_CONTROL_PLANE.test(said), phrase('A pod keeps restarting')],
   ['restart-loop', goesOn, phrase('A setting does not fit')],
   ['restart-loop', ({ text, complaint }) => programIn(text, complaint.component) === null, phrase('A program does not start or stay up')],
-  ['panic', ({ text, complaint }) => complaint.component === 'other' && programIn(text, complaint.component) === null, phrase('A program crashed')],
+  [
+    'panic',
+    ({ text, complaint: { component } }) => (component === 'other' || component === 'kernel') && programIn(text, component) === null,
+    phrase('A program crashed'),
+  ],
   [
     'split-brain-vip',
     ({ said }) => !/lower priority|duplicate address|our IP address|already in use/i.test(said),

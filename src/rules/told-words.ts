@@ -38,9 +38,13 @@ const tellsMore = ({ text, complaint }: Told): number => Number((knownError(text
 /** How a thing ended, without a word of why. */
 const STATE_ALONE = /^(?:\S+: )?Phase(?::| is) +\w*Failed\b|\bfailed:\s*$/;
 
+/** minikube's last word, after all its tries. */
+const CLOSING = /\bExiting due to [A-Z]/;
+
 /** The last word of a program first, then the most specific reason, then what is said most often. */
 export const byDecision = (a: Told, b: Told): number =>
   Number(b.complaint.level === 'fatal') - Number(a.complaint.level === 'fatal') ||
+  Number(CLOSING.test(b.said)) - Number(CLOSING.test(a.said)) ||
   Number(STATE_ALONE.test(a.said)) - Number(STATE_ALONE.test(b.said)) ||
   tellsMore(b) - tellsMore(a) ||
   specificityOf(a.text) - specificityOf(b.text) ||

@@ -282,7 +282,7 @@ class SqliteCaseWriter implements CaseWriter {
       entry: (id) => catalog.entry(id),
       text: (ref) => sealed(() => texts.text(ref)),
       asRead: (ref) => sealed(() => texts.asRead(ref)),
-      surroundings: (ref, before, after) => sealed(() => texts.surroundings(ref, before, after)),
+      surroundings: (ref, before, after) => sealed(() => texts.recordsAround(ref, before, after)),
     };
   }
 

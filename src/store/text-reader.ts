@@ -29,6 +29,8 @@ export class TextReader {
   private readonly after: Database.Statement<[number, number], BlockPlace>;
   private readonly data: Database.Statement<[number], { codec: number; data: Uint8Array; bytes: number }>;
   private readonly cited: Database.Statement<[number, number], { text: string }>;
+  private readonly citedBefore: Database.Statement<[number, number, number], NumberedLine>;
+  private readonly citedFrom: Database.Statement<[number, number, number], NumberedLine>;
 
   /** `unsaved` gives the text of blocks that are still being compressed */
   constructor(db: Database.Database, unsaved: (block: number) => Uint8Array | null = () => null, cacheBytes = CACHE_BYTES) {
@@ -38,6 +40,9 @@ export class TextReader {
     this.after = db.prepare(`SELECT ${PLACE} FROM blocks WHERE entry = ? AND offset >= ? ORDER BY offset, id LIMIT 1`);
     this.data = db.prepare('SELECT d.codec AS codec, d.data AS data, b.bytes AS bytes FROM block_data d JOIN blocks b ON b.id = d.block WHERE d.block = ?');
     this.cited = db.prepare('SELECT text FROM cited_texts WHERE entry = ? AND offset = ?');
+    const lines = 'SELECT line, offset, length(CAST(text AS BLOB)) AS length, text FROM cited_texts WHERE entry = ? AND line IS NOT NULL';
+    this.citedBefore = db.prepare(`${lines} AND offset < ? ORDER BY offset DESC LIMIT ?`);
+    this.citedFrom = db.prepare(`${lines} AND offset >= ? ORDER BY offset LIMIT ?`);
   }
 
   /** raw text of a block; null when it is not there or does not decode */
@@ -126,6 +131,17 @@ export class TextReader {
       at = this.after.get(ref.entry, at.offset + Math.max(1, at.bytes));
     }
     return lines;
+  }
+
+  /** The same with the single lines that are kept of a text that is not kept whole, such as a note. */
+  recordsAround(ref: EvidenceRef, before: number, after: number): readonly NumberedLine[] {
+    const { entry, offset, line } = ref;
+    const stored = this.surroundings(ref, before, after);
+    if (line === null || stored.length > before + after) return stored;
+    const known = new Set(stored.map((one) => one.line));
+    const cited = [...this.citedBefore.all(entry, offset, before), ...this.citedFrom.all(entry, offset, after + 1)];
+    const more = cited.filter((one) => !known.has(one.line) && one.line >= line - before && one.line <= line + after);
+    return [...stored, ...more].sort((a, b) => a.offset - b.offset);
   }
 
   private firstBlock(ref: EvidenceRef, place: BlockPlace, line: number): BlockPlace {

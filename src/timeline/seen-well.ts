@@ -5,6 +5,7 @@ import { programOfUnit } from '../model/units.ts';
 import { isControlPlaneContainer, isControlPlaneProcess } from './control-plane.ts';
 import type { DerivationContext, TimedFact } from './derivation.ts';
 import { containerOfPod } from './derive/listed-programs.ts';
+import { hasJustJoined } from './derive/node-lists.ts';
 import { isLoopback, hostOf } from './identity/addresses.ts';
 import { saidAfter } from './last-word.ts';
 import { GOOD_FSYNC } from './limits.ts';
@@ -50,9 +51,17 @@ function nodes(context: DerivationContext): Well {
   const described = [...context.facts(['node.condition'])].filter(({ meaning }) => meaning === 'observed');
   const listed = [...new Map((rows.length > 0 ? rows : described).map((fact) => [fact.data.node, fact])).values()];
   const [first] = listed;
-  if (first === undefined || listed.some(({ data }) => ('ready' in data ? !data.ready : !data.status.startsWith('Ready')))) return [];
-  const says = phrase('{n} of {n} nodes ready', { n: listed.length });
-  return [{ says, because: context.cite(first, says) }];
+  const unready = listed.filter(({ data }) => ('ready' in data ? !data.ready : !data.status.startsWith('Ready')));
+  if (first === undefined || unready.some((one) => one.type !== 'node.listed' || !hasJustJoined(context, one))) return [];
+  const says =
+    unready.length === 0
+      ? phrase('{n} of {n} nodes ready', { n: listed.length })
+      : phrase('{n} of {all} nodes ready; {names} joined within the last two minutes, and a node is not ready before its pod network is', {
+          n: listed.length - unready.length,
+          all: listed.length,
+          names: unready.map(({ data }) => data.node),
+        });
+  return [{ says, because: context.cite(unready[0] ?? first, says) }];
 }
 
 function units(context: DerivationContext): Well {

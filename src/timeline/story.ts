@@ -53,17 +53,24 @@ export const isVague = ({ rule, certainty, causes }: Finding): boolean => certai
 function vagueness(finding: Finding): number {
   if (AHEAD.has(finding.rule)) return VAGUE.length + 2;
   if (ADDED.has(finding.rule) || ((finding.certainty !== 'proved' || finding.start === null) && ASIDE.has(finding.rule))) return VAGUE.length + 1;
+  // some slow requests without a time may as well follow from the other trouble
+  if (finding.certainty !== 'proved' && finding.start === null && isPassing(finding.rule)) return 1;
   return isVague(finding) ? VAGUE.indexOf(finding.rule) + 1 : 0;
 }
 
 /** Without times, what names its machine comes before what a client met somewhere. */
 const isNowhere = ({ start, nodes }: Finding): number => Number(start === null && nodes.length === 0);
 
+/** Operators of OpenShift, those that others rest on first. */
+const OPERATORS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'network', 'machine-config', 'openshift-apiserver', 'authentication'];
+
+const operatorRank = ({ rule, title }: Finding): number => (rule === 'operator-degraded' ? OPERATORS.findIndex((name) => title.includes(name)) : 0);
+
 const tellingFirst = (a: Finding, b: Finding): number =>
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
   vagueness(a) - vagueness(b) ||
   isNowhere(a) - isNowhere(b) ||
-  (a.start === b.start ? layerOf(a.rule) - layerOf(b.rule) : 0) ||
+  (a.start === b.start ? layerOf(a.rule) - layerOf(b.rule) || operatorRank(a) - operatorRank(b) : 0) ||
   byStart(a, b);
 
 /** Over again within the time of a restart. */

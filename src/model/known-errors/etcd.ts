@@ -65,8 +65,8 @@ export const OF_ETCD: readonly Known[] = [
   // k3s and rke2 print this whenever their etcd stops
   [/etcd stopped - if this node was removed/, phrase('its etcd had stopped'), 'closed'],
   [/dataDir has been destroyed/, phrase('its data directory is gone, while the cluster still lists it as a member'), 'membership'],
-  // who looks after a cluster tells of others
-  [/(?<!\bmembers\b.{0,30}|\bbe )removed from (?:the )?cluster/, phrase('it had been removed from the cluster'), 'membership'],
+  // who looks after a cluster tells of others, and etcdctl of what it did
+  [/(?<!\bmembers\b.{0,30}|\bbe |^Member \w+ )removed from (?:the )?cluster/, phrase('it had been removed from the cluster'), 'membership'],
   [
     /Found \[(?:\S+ )*?(?=[^\s=]+=((?:https?: )?\S+?)(?: |\], expect))([^\s=]+)=.*\], expect: \2=/,
     (address) => phrase('the member list holds it, but under another address than it now has: {address}', { address }),

@@ -127,7 +127,10 @@ export const OF_KUBEADM: readonly Known[] = [
     /^couldn't upgrade control plane\b.*Errors faced\W*(?:timed out waiting for the condition\W*)?$/,
     phrase('a new pod of the control plane did not come up, so it tried to put the old manifests back'),
   ],
-  [/healthz' failed with error|kubelet is not healthy after|kubelet isn't running or healthy/, phrase('the kubelet does not run')],
+  [
+    /\blocalhost:102(?:48|55)\/healthz\b.*\brefused\b|healthz' failed with error|kubelet is not healthy after|kubelet isn't running or healthy/,
+    phrase('the kubelet does not run'),
+  ],
   [/^([\w-]+) is not healthy after/, (component) => phrase('{component} did not become healthy in time', { component })],
   [
     /there are NotReady (?:control-planes|masters) in the cluster: \[([^\]]+)/,

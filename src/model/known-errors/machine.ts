@@ -29,7 +29,11 @@ export const OF_MACHINE: readonly Known[] = [
   [/\b(?:xfs_growfs|resize2fs)\b.*no space left on device/i, phrase('a file system could not be resized to its partition')],
   [/(?<!cpuset\.\w{3,4}: |xfsctl failed: |resize2fs: )no space left on device|disk quota exceeded/i, phrase('no space was left on the disk'), 'disk-full'],
   [/(?<!\/(?:proc|sys)\/\S{0,80}: )read-only file ?system/i, phrase('the file system was read-only'), 'read-only'],
-  [/(?<!\/(?:proc|sys)\/\S{0,80}: |affinity: )input\/output error|structure needs cleaning/i, phrase('the disk could not be read or written'), 'disk'],
+  [
+    /(?<!\/(?:proc|sys)\/\S{0,80}: |affinity: |\bclock: |\bioctl \S{0,40}: |\/dev\/[pt]t\S{0,20}: )input\/output error|structure needs cleaning/i,
+    phrase('the disk could not be read or written'),
+    'disk',
+  ],
   // SQLite and the databases behind kine
   [/database or disk is full/, phrase('no space was left on the disk'), 'disk-full'],
   [/database is locked/, phrase('the database stayed locked by another write')],
@@ -88,7 +92,11 @@ export const OF_MACHINE: readonly Known[] = [
   [/Memory cgroup out of memory/, phrase('a container or service reached its own limit of memory; the machine may have enough'), 'memory'],
   [/cannot allocate memory|out of memory/i, phrase('no memory was left'), 'memory'],
   [/current time \S+ is after|tls: expired certificate|certificate has expired(?! or)/, phrase('a certificate had expired'), 'expired'],
-  [/current time \S+ is before/, phrase('a certificate was not yet valid'), 'not-yet-valid'],
+  [
+    /current time \S+ is before|(?<!expired or )\b(?:is|was) not (?:valid yet|yet valid)\b(?<=\bcertificate .{0,30})/,
+    phrase('a certificate was not yet valid'),
+    'not-yet-valid',
+  ],
   [/certificate has expired or is not yet valid/, phrase('a certificate had expired or was not yet valid'), 'expired-or-not-yet-valid'],
   [
     /unknown (?:certificate )?authority|unknown[_ ]ca\b|self[- ]signed certificate in|unable to get local issuer/i,

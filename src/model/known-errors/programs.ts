@@ -93,6 +93,7 @@ export const OF_PROGRAMS: readonly Known[] = [
   [/^[Mm]ain process exited, code=(?:killed|dumped), status=\d+\/(\w+)/, (signal) => phrase('it got the signal SIG{signal}', { signal })],
   [/\bexit status 137\b/, phrase('it was killed (status 137), as for lack of memory')],
   [/^(?:entered failed state|failed)$/, phrase('systemd lists it as failed')],
+  [/\bUnit (?:file )?(?:\S+ )?is masked\b|\bLoaded: masked\b|^masked, inactive\b/, phrase('its unit is masked, so that nothing can start it')],
   [/\bresult 'dependency'/, phrase('a unit that it needs did not start')],
   [/^(?:[Ff]ailed with result '|Result: )([\w-]+)/, (result) => phrase('systemd gives {result} as the reason', { result })],
   [/\bstart operation timed out|\ba timeout was exceeded/, phrase('it did not become ready within the time that systemd gives it')],
@@ -104,11 +105,12 @@ export const OF_PROGRAMS: readonly Known[] = [
   // when its own kubeconfig is unusable, the kubelet looks for the bootstrap kubeconfig, which only new nodes have (kubernetes
   // `pkg/kubelet/certificate/bootstrap`)
   [
-    /bootstrap-kubelet\.conf: no such file|unable to load bootstrap kube(?:config: stat |\w*(?:\.\.\.|…))|\bNo valid client certificate is found\b/,
+    /bootstrap-kubelet\.conf: no such file|unable to load bootstrap kube(?:config: stat |\w*(?:\.\.\.|…))|\bNo valid client certificate is found\b|\bsince a valid client cert was found\b/,
     phrase('it has no valid client certificate: its kubeconfig is missing or out of date'),
     'credentials',
   ],
-  [/\/var\/lib\/kubelet\/config\.yaml: no such file/, NOT_SET_UP, 'joining'],
+  // its line is long, and screens cut it before the end
+  [/\/var\/lib\/kubelet\/config\.yaml(?:: no such file|\W+error: open(?!.*: [a-mo-z]))/, NOT_SET_UP, 'joining'],
   // the kernel makes these files when the module is loaded that they belong to
   [
     /\/proc\/sys\/net\/(bridge|netfilter|ipv[46]\/vs)\S*(?: does not exist|: no such file)/,
@@ -130,6 +132,10 @@ export const OF_PROGRAMS: readonly Known[] = [
     'contents',
   ],
   [/yaml: .*: from file (\/\S+)$/, (file) => phrase('{file} holds no valid configuration', { file }), 'contents'],
+  [
+    /\b(?:cacher|ListAndWatch)\b.*\bno kind \\*"\w+\\*" is registered for version \\*"([^"\\]+)/,
+    (name) => phrase('etcd holds objects as {name}, which this API server does not know', { name }),
+  ],
   [
     /no kind \\*"\w+\\*" is registered for version \\*"([^"\\]+)(?=\\*"|$)/,
     (name) => phrase('a file that it reads is written for {name}, which this version does not know', { name }),
@@ -257,6 +263,7 @@ export const OF_PROGRAMS: readonly Known[] = [
     phrase('the API server did not accept the client’s certificate or token'),
     'auth',
   ],
+  [/\bapiserver (?:not ready|is shutting down)\b/, phrase('the API server answered that it was starting or stopping'), 'unavailable'],
   [/an error on the server \(\\*"\\*"\)/, phrase('the connection was closed without an answer, as by a load balancer with no API server behind it'), 'closed'],
   [
     /\bcluster IP (\S+) for service \S+ is not within the service CIDR/,
@@ -299,6 +306,8 @@ export const OF_PROGRAMS: readonly Known[] = [
     phrase('the machine is reached, but its SSH key is locked by a passphrase or not accepted'),
     'setting',
   ],
+  [/\bNode \S+ is invalid: .*\bno more than 63\b/, phrase('the node’s name is longer than the 63 characters that a label may have')],
+  [/\bfs change event\b.*\bREMOVE\b.*\bno network config found/, phrase('the configuration of the network plugin was removed from /etc/cni/net.d')],
   [KUBELET_SILENT, phrase('its kubelet no longer reports to the API server')],
   [/\bPLEG is not healthy: pleg was\b/, phrase('the container runtime gives no list of its containers in time')],
   [/no remaining CIDRs|\bCIDRNotAvailable\b/, phrase('the cluster’s range of pod addresses has no part left for another node')],

@@ -38,6 +38,8 @@ export const OF_REQUESTS: readonly Known[] = [
     phrase('it keeps using a connection to the API server that is closed'),
     'closed',
   ],
+  // gRPC tries until its time runs out
+  [/\blatest connection error: connection closed\b/, phrase('the connection ended early'), 'closed'],
   [/connection reset|broken pipe|RST_STREAM/i, phrase('the connection was reset'), 'reset'],
   [/\bUser \\*"system:anonymous\b/, phrase('the API server did not learn who asked, and lets no stranger in'), 'auth'],
   [

@@ -68,7 +68,7 @@ export const CONTROL_PLANE: readonly Meaning[] = [
   meaning('control-plane-not-started', { says: `${WRONG_CACHE.source}|${STILL_STARTING.source}` }, API_DOWN),
   meaning('tunnel-failing', { says: String.raw`No agent available|failed to find Session for client|proxy error from \S+ while dialing \S+ code 50\d` }),
   meaning('oidc-unreachable', { says: String.raw`\boidc(?: authenticator: initializing plugin|: authenticator .*not initialized)` }),
-  meaning('apiserver-unavailable', { says: String.raw`\bprobe failed\b.{0,80}\bkube-apiserver\b` }, API_DOWN),
+  meaning('apiserver-unavailable', { says: String.raw`\bprobe failed\b.{0,80}\bkube-apiserver\b|\bon the server \(\W*apiserver not ready` }, API_DOWN),
   meaning(
     'control-plane-not-started',
     {
@@ -91,7 +91,7 @@ export const CONTROL_PLANE: readonly Meaning[] = [
   meaning(
     'pod-network-failing',
     {
-      says: String.raw`\bnetwork for (?:sandbox|pod)\b|\bnetworkPlugin cni failed\b|\bno IP addresses available in range\b|\bno remaining CIDRs\b|\bCIDRNotAvailable\b|\bpod cidr not assigned\b|\bfailed \(add\): |\bError (?:while )?adding (?:\S+ )?to (?:cni )?network\b|\bCouldn't fetch network config\b`,
+      says: String.raw`\bnetwork for (?:sandbox|pod)\b|\bnetworkPlugin cni failed\b|\bno IP addresses available in range\b|\bno remaining CIDRs\b|\bCIDRNotAvailable\b|\bpod cidr not assigned\b|\bfailed \(add\): |\bError (?:while )?adding (?:\S+ )?to (?:cni )?network\b|\bCouldn't fetch network config\b|\bfs change event\b.*\bREMOVE\b.*\bno network config found`,
     },
     ['node-not-ready', ...API_DOWN],
   ),
@@ -173,7 +173,7 @@ export const CONTROL_PLANE: readonly Meaning[] = [
   meaning(
     'node-not-ready',
     {
-      says: String.raw`\bNotReady\b|\bstatus change NodeNotReady\b|${NO_NODES.source}|\bupdate node status exceeds retry count|\bhas not (?:yet )?joined (?:the )?cluster\b|\btaints?\b.{0,60}node\.kubernetes\.io\/(?:not-ready|unreachable)|stopped posting node status|\bnodes?\b.{0,30}not-Ready|master disruption mode`,
+      says: String.raw`\bNotReady\b|\bstatus change NodeNotReady\b|${NO_NODES.source}|\bupdate node status exceeds retry count|\bUnable to register node\b.* is invalid: |\bhas not (?:yet )?joined (?:the )?cluster\b|\btaints?\b.{0,60}node\.kubernetes\.io\/(?:not-ready|unreachable)|stopped posting node status|\bnodes?\b.{0,30}not-Ready|master disruption mode`,
       // the kernel calls banks of memory nodes
       about: near(String.raw`\bnodes?\b(?! \S+ zone)`, ILL, 30),
     },

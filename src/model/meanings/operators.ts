@@ -6,9 +6,9 @@ import { API, API_DOWN, CONTROL_PLANE_POD, FAILS, meaning, near, PROGRAM, UNREAC
 /** What a cluster does without for a while. */
 const ASIDE = String.raw`(?<!\b(?:image-registry|console|monitoring|marketplace|openshift-samples|insights|storage|baremetal|node-tuning): |server )\b`;
 
-/** The last words of minikube, kind, kops, of RKE's check of ports, and of a play's check of its inventory. */
+/** The last words of minikube, kind, CRC, kops, of RKE's check of ports, and of a play's check of its inventory. */
 export const INSTALLER_GAVE_UP =
-  /\bExiting due to [A-Z][A-Z\d]+_[A-Z_]+:|\bfailed to create cluster: |\bcluster did not validate within\b|\bnot able to connect to the following ports\b|\]: assertion failed: /;
+  /\bExiting due to [A-Z][A-Z\d]+_[A-Z_]+:|\bfailed to create cluster: |\bcluster did not validate within\b|\bnot able to connect to the following ports\b|\]: assertion failed: |\bError (?:re)?starting (?:cluster|host): |\bCluster is not ready: /;
 
 /** Those of sealos, KubeKey, k0sctl, rancherd, Talos and ansible, whose other lines tell more, if any does. */
 export const STEP_FAILED =

@@ -40,10 +40,15 @@ finding:
     files:
       renewed: { en: "The files there hold valid ones by now: running processes have not loaded them, so a restart is what is missing, not a renewal", zh: 该处的证书文件已是有效的新证书，但运行中的进程尚未加载：需要的是重启，而非续期 }
       listed-new: { en: "The list beside it shows renewed certificates: who still shows the old one has not been restarted since, or uses an old copy of its kubeconfig", zh: 一旁的列表显示证书已续期：仍出示旧证书者此后未重启，或使用的是旧的 kubeconfig 副本 }
+      serving: { en: "It is the certificate that a kubelet shows on port 10250; \"kubeadm certs\" neither lists nor renews that one", zh: "这是 kubelet 在 10250 端口出示的证书；“kubeadm certs” 既不列出也不续期该证书" }
 remediation:
   - step: { en: "Compare the clock there with a right one. Renew nothing until it is set: certificates made now would be valid only in that year.", zh: 将该处时钟与准确时钟比对。校正之前不要续期：现在签发的证书只在那个年份有效。 }
     when: { ahead: { exists: true } }
     command: "{clock}"
+    risk: none
+  - step: { en: "See on that node how its kubelet got the certificate. One that it signed itself (kubelet.crt) it makes anew at a start without that file; else a request waits to be approved (kubectl get csr).", zh: "在该节点上查看 kubelet 证书的来源：自签名的（kubelet.crt）在该文件不存在时会于启动时重新生成；否则有证书请求等待批准（kubectl get csr）。" }
+    when: { files: serving }
+    command: "{shell}ls -l /var/lib/kubelet/pki"
     risk: none
   - step: { en: "See which programs of the control plane have run since before the renewal: they need a restart, one node at a time.", zh: 查看哪些控制面程序自续期之前一直运行至今：它们需要重启，逐节点进行。 }
     when: { files: [listed-new, renewed] }

@@ -18,8 +18,8 @@ finding:
   titles:
     - { when: { phase: remove-etcd-member }, is: { en: kubeadm reset left a member in etcd's list, zh: kubeadm reset 未能从 etcd 移除成员 } }
   summary:
-    en: "kubeadm[[ on {node}]] did not finish[[, in its phase {phase}]][[: {reason}]][[; also: {also}]][[ (and {more|some} more that its checks found)]].[[ The port is held by {holder}.]]"
-    zh: "[[{node} 上的 ]]kubeadm [[在 {phase} 阶段]]中止[[: {reason}]][[；此外: {also}]][[（检查另发现 {more|some} 项）]]。[[该端口被 {holder} 占用。]]"
+    en: "kubeadm[[ on {node}]] did not finish[[, in its phase {phase}]][[: {reason}]][[; also: {also}]][[; also: {others}]].[[ The port is held by {holder}.]]"
+    zh: "[[{node} 上的 ]]kubeadm [[在 {phase} 阶段]]中止[[: {reason}]][[；此外: {also}]][[；此外: {others}]]。[[该端口被 {holder} 占用。]]"
   group: [node, phase]
   join: 1h
 remediation:

@@ -20,8 +20,8 @@ detect:
   fact: { type: etcd.slow-apply, where: [{ worst: { gte: 500ms } }, { pasted: true, count: { gte: 3 } }] }
 finding:
   summary:
-    en: "{member} applied {count|sum} request(s) slowly, {worst} at worst."
-    zh: "{member} 有 {count|sum} 个请求应用缓慢，最长 {worst}。"
+    en: "{member} applied {count|sum} request(s) slowly, {worst} at worst.[[ In all, its log has {inAll} or more since {since}; the slowest took {worstOfAll}.]]"
+    zh: "{member} 有 {count|sum} 个请求应用缓慢，最长 {worst}。[[其日志中自 {since} 起至少共有 {inAll} 个，最慢的耗时 {worstOfAll}。]]"
   group: [member]
   worst: worst
 remediation:

@@ -3,6 +3,7 @@ import { errorWords } from '../../model/error-words.ts';
 import type { Citation } from '../../model/evidence.ts';
 import type { TlsFailure } from '../../model/facts/certificates.ts';
 import type { SourceId } from '../../model/ids.ts';
+import { KUBELET_PORT } from '../../model/meanings/words.ts';
 import { phrase } from '../../model/phrases.ts';
 import type { EpochMicros } from '../../model/time.ts';
 import { Addresses } from '../addresses.ts';
@@ -46,6 +47,8 @@ interface Refusals extends Handshakes {
   readonly api: boolean;
   readonly peers: boolean;
   readonly owner: string | null;
+  /** a kubelet showed it to who asked it: no list of kubeadm's holds that one */
+  readonly serving: boolean;
   /** the machines whose files contain the certificate that was shown */
   readonly places: Set<string | SourceId>;
   /** the machines that dialled; null where one is not known */
@@ -95,6 +98,7 @@ export function* failedHandshakes(
       api,
       peers,
       owner: owner?.name ?? null,
+      serving: other === 'server' && KUBELET_PORT.test(remote ?? error) && !error.includes('remote error: '),
       places: new Set(),
       askers: new Set(),
       lastWord: false,
@@ -158,7 +162,8 @@ export function* failedHandshakes(
     const evidence = [...g.evidence, ...by, ...(alerts?.evidence.slice(-1) ?? [])];
     const isRenewed = (said === 'expired' || said === 'expired-or-not-yet-valid') && !foreign && places.renewedSince(g.places, notAfter, now);
     // where the log names no machine, the list beside it may be of another
-    const files = isRenewed ? 'renewed' : said === 'expired' && nodes.length === 0 && places.renewedFor(notAfter) ? 'listed-new' : null;
+    const listed = isRenewed ? 'renewed' : said === 'expired' && nodes.length === 0 && places.renewedFor(notAfter) ? 'listed-new' : null;
+    const files = g.serving && said === 'expired' ? 'serving' : listed;
     // whoever shows another one than the valid ones that lie there still shows the old one
     const reason = files === null ? said : 'expired';
     const kubelet = OWN_EXPIRED.test(error);

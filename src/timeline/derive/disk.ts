@@ -70,6 +70,7 @@ export const diskDerivation = defineDerivation({
     const defragmented = [...context.facts(['db.defragmentation-finished'])].flatMap(({ when }) => when ?? []);
     const undated: Delayed[] = [];
     const applied: TimedFact<'etcd.apply-slow'>[] = [];
+    const tallies = new Map<string, { readonly inAll: number; readonly since: EpochMicros; readonly worstOfAll: number }>();
     for (const fact of context.facts(['wal.fdatasync-slow', 'raft.heartbeat-late', 'etcd.apply-slow'])) {
       const { when } = fact;
       if (when === null) {
@@ -77,6 +78,11 @@ export const diskDerivation = defineDerivation({
         continue;
       }
       if (fact.type === 'etcd.apply-slow') {
+        if (!context.isCollected(fact.source)) {
+          const member = context.serverOf(fact);
+          const { inAll, since, worstOfAll } = tallies.get(member) ?? { inAll: 0, since: when, worstOfAll: 0 };
+          tallies.set(member, { inAll: inAll + 1 + againAt(fact, context.correct).length, since, worstOfAll: Math.max(worstOfAll, fact.data.took) });
+        }
         if (anyBetween(defragmented, when - AT_ONCE, when + AT_ONCE) && fact.data.took < GIVES_UP && isPasted(fact)) continue;
         if (!fact.data.readOnly) applied.push(fact);
         // large reads are slow on healthy clusters, too
@@ -120,8 +126,11 @@ export const diskDerivation = defineDerivation({
         const evidence = metrics !== undefined && metrics.p99 >= HEARTBEAT ? [...span.evidence, metrics.citation] : span.evidence;
         yield { type: 'disk.slow', from, to, nodes: nodesOf(member), data, evidence };
       }
-    for (const { key: member, from, to, worst, count, evidence, last } of apply.all())
-      yield { type: 'etcd.slow-apply', from, to, nodes: nodesOf(member), data: { member, worst, count, pasted: isPasted(last) }, evidence };
+    for (const { key: member, from, to, worst, count, evidence, last } of apply.all()) {
+      const data = { member, worst, count, pasted: isPasted(last) };
+      const all = context.isCollected(last.source) ? undefined : tallies.get(member);
+      yield { type: 'etcd.slow-apply', from, to, nodes: nodesOf(member), data: all !== undefined && all.inAll > count ? { ...data, ...all } : data, evidence };
+    }
     if (!isCutOut(context)) yield* slowByMetrics;
     yield* withoutTimes(context, undated);
     yield* slowAnswers(context);

@@ -96,6 +96,7 @@ export const kubeadmDerivation = defineDerivation({
           reason,
           ...(also === undefined ? {} : { also }),
           more: more.length,
+          ...(more.length === 0 ? {} : { others: more }),
           ...(port === null ? { needs: startNeed(reason) } : { needs: 'port', holder: port.holder }),
           about,
         },

@@ -145,10 +145,7 @@ export function* leaseLosses(context: DerivationContext): Generator<Derived<'k8s
     if (first !== null) evidence.unshift(context.cite(first, phrase('first renewal that failed')));
     const planned = asked || servers.stopped(node, (first?.when ?? when) - SAID_AGAIN, when);
     // the logs of several programs may have been pasted as one
-    const loser =
-      MANY_IN_ONE.has(component) || (component === 'kube-apiserver' && lease.startsWith('kube-system/kube-'))
-        ? leaseShortName(lease).replace(/^plndr-.*/, 'kube-vip')
-        : component;
+    const loser = MANY_IN_ONE.has(component) || component.startsWith('kube-') ? leaseShortName(lease).replace(/^plndr-.*/, 'kube-vip') : component;
     const loss: Loss = { lease, component: loser, program: component, node, from: when, planned, to: taken ? when : null, evidence };
     // another already holds it: there was no gap
     if (taken) done.push(loss);

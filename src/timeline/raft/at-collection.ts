@@ -5,7 +5,7 @@ import type { EpochMicros } from '../../model/time.ts';
 import { acrossCut } from '../across-cut.ts';
 import { cite } from '../cite.ts';
 import type { TimedFact } from '../derivation.ts';
-import { LOOPBACK, isRefused, UNHEALTHY, isAnswer, isOtherWay, isSilence, wentToItself } from '../client-errors.ts';
+import { LOOPBACK, isRefused, UNHEALTHY, isAnswer, isOtherWay, isSilence, lacksLeader, wentToItself } from '../client-errors.ts';
 import type { ReadTimed } from '../reading/reader.ts';
 import { append } from '../group.ts';
 import { saidAfter } from '../last-word.ts';
@@ -47,6 +47,7 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
   const facts = [...timed(['endpoint.status', 'endpoint.health', 'endpoint.status-failed'])];
   // a health check needs the leader: if it succeeded nowhere else, a timeout says nothing about the member that was asked
   const healthy = new Set(facts.flatMap((f) => (f.type === 'endpoint.health' && f.data.healthy ? [hostPort(f.data.endpoint)] : [])));
+  const isLeaderMissed = facts.some((one) => one.type === 'endpoint.status' && one.data.errors.some(lacksLeader));
   const isLeftBehind = leftBehind(facts);
   const isAcrossCut = acrossCut(facts);
   for (const fact of facts.filter((one) => !isAcrossCut(one))) {
@@ -71,7 +72,10 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
     const committed = healthy.size > (healthy.has(hostPort(endpoint)) ? 1 : 0);
     // another output may report the same refusal as a timeout
     if (isAnswer(error)) refusing.add(member);
-    if (!UNHEALTHY.test(error) && (!isSilence(error) || (fact.type === 'endpoint.health' && !committed && !/dial|connect|unreachable/i.test(error)))) continue;
+    // the name of a container or pod goes with it; but it may be mistyped, too
+    const isGone = causeOf(error) === 'no-name' && (member.id !== null || isLeaderMissed);
+    if (!UNHEALTHY.test(error) && !isGone && (!isSilence(error) || (fact.type === 'endpoint.health' && !committed && !/dial|connect|unreachable/i.test(error))))
+      continue;
     append(failures, member, fact);
   }
   // where nobody answers, it may be the way to them; who answers that it is not well was reached

@@ -4,6 +4,9 @@ import { emitterFor, firstLines } from '../emitter.ts';
 import { binaryBytes } from '../numbers.ts';
 
 const FREE = /^\s+total\s+used\s+free\s+shared\s+/;
+const TOP = /^\s*top - \d\d:\d\d:\d\d up /;
+/** `MiB Mem :  3932.3 total, …`, and in the line of swap `… 30.4 avail Mem` */
+const OF_TOP = /^\s*([KMG]iB) (?:Mem ?: *([\d.]+)[ +]total|Swap:.* ([\d.]+)[ +]avail Mem)/;
 const MEMINFO = /^Mem(?:Total|Available):\s+(\d+) kB$/;
 
 /** With less of its memory available, a machine keeps no programs in its cache, and reads them from disk over and over. */
@@ -17,15 +20,15 @@ function unitOf(total: number): number | null {
   return total >= 512 ? 1024 * 1024 : null;
 }
 
-/** procps `free` and the kernel's /proc/meminfo. */
+/** procps `free` and `top`, and the kernel's /proc/meminfo. */
 export const memoryUsage = defineParser({
   kind: 'document',
   id: 'memory-usage',
-  title: 'free, /proc/meminfo',
+  title: 'free, top, /proc/meminfo',
   keep: 'all',
   accepts(head) {
     const lines = firstLines(head, 5);
-    return lines.some((line) => FREE.test(line)) || (lines[0] ?? '').startsWith('MemTotal:');
+    return lines.some((line) => FREE.test(line) || TOP.test(line)) || (lines[0] ?? '').startsWith('MemTotal:');
   },
   parse(document, sink) {
     const emitter = emitterFor(document, sink, { host: null, component: 'kernel' });
@@ -51,6 +54,10 @@ export const memoryUsage = defineParser({
         // before procps 3.3.10 the available memory is not shown
         if (totalBytes != null && availableBytes != null) tell(totalBytes, availableBytes, line);
       }
+      const [, unit, all, left] = OF_TOP.exec(text) ?? [];
+      const shown = unit === undefined ? null : binaryBytes(`${all ?? left}${unit}`, 1);
+      if (shown !== null && all !== undefined) info.set('MemTotal', shown);
+      else if (shown !== null && info.has('MemTotal')) tell(info.get('MemTotal') ?? 0, shown, line);
       const kilobytes = MEMINFO.exec(text)?.[1];
       if (kilobytes === undefined) continue;
       info.set(text.slice(0, text.indexOf(':')), Number(kilobytes) * 1024);

@@ -111,7 +111,7 @@ export const systemdUnits = defineParser({
     }
     const [, asked, kind = '.service'] = ASKED.exec(document.lines[0]?.text ?? '') ?? [];
     let shown = asked === undefined ? null : `${asked}${kind}`;
-    let isEnabled = false;
+    let [isEnabled, isMasked] = [false, false];
     let judged: { readonly unit: string; readonly at: EpochMicros | null } | null = null;
     for (const { text, line } of document.lines) {
       const [, unit, active = '', sub = null] = ROW.exec(text) ?? [];
@@ -121,7 +121,7 @@ export const systemdUnits = defineParser({
         continue;
       }
       shown = STATUS.exec(text)?.[1] ?? shown;
-      if (/^\s*Loaded: /.test(text)) isEnabled = /^\s*Loaded: loaded \([^;]+; enabled\b/.test(text);
+      if (/^\s*Loaded: /.test(text)) [isEnabled, isMasked] = [/^\s*Loaded: loaded \([^;]+; enabled\b/.test(text), /^\s*Loaded: masked\b/.test(text)];
       const [, program, status] = NOT_EXECUTED.exec(text) ?? [];
       if (program !== undefined && judged !== null) {
         const { at } = judged;
@@ -146,9 +146,20 @@ export const systemdUnits = defineParser({
         if (worth(shown, state))
           emitter.fact('unit.listed', { unit: shown, active: state, sub: detail ?? (result === null ? null : `Result: ${result}`), ...times }, line);
         judge(shown, state, result, { line, at, text });
-        if (state === 'inactive' && result === null && programOfUnit(shown) !== null && shown !== UNUSED && (isEnabled || isAsked(shown, document.text))) {
-          const stands = text.replace(/^\s*Active: /, '').trim();
-          emitter.fact('part.stated', { part: shown, node: null, standing: isEnabled ? 'ill' : 'off', state: stands }, line);
+        if (
+          state === 'inactive' &&
+          result === null &&
+          programOfUnit(shown) !== null &&
+          shown !== UNUSED &&
+          (isEnabled || (isMasked && local !== null) || isAsked(shown, document.text))
+        ) {
+          const stands = text.replace(/^\s*Active: /, isMasked ? 'masked, ' : '').trim();
+          emitter.fact(
+            'part.stated',
+            { part: shown, node: null, standing: isEnabled || (isMasked && local !== null) ? 'ill' : 'off', state: stands },
+            line,
+            at === null ? NO_TIME : { at, meaning: 'written' },
+          );
         } else if (state === 'active' && programOfUnit(shown) !== null) emitter.fact('part.stated', { part: shown, node: null, standing: 'well', state }, line);
         judged = programOfUnit(shown) === null ? null : { unit: shown, at };
         shown = null;
