@@ -1,3 +1,4 @@
+import { ERRORS } from './error-table.ts';
 import { causeOf, errorIn } from './error-words.ts';
 import { OF_ETCD } from './known-errors/etcd.ts';
 import { OF_KUBEADM } from './known-errors/kubeadm.ts';
@@ -44,13 +45,20 @@ const OF_STARTS = [
   [OF_PROGRAMS, meaning('restart-loop', {}, API_DOWN)],
 ] as const;
 
+/** By rule, what errors tell that name it themselves. */
+const OF_ERRORS: ReadonlyMap<string, Meaning> = new Map(ERRORS.flatMap(([, , , rule]) => (rule === undefined ? [] : [[rule, meaning(rule, {}, API_DOWN)]])));
+
+/** True for a meaning that rests on a known error alone, whatever else its line says. */
+export const isOfErrorAlone = (one: Meaning): boolean => OF_ERRORS.get(one.tells) === one;
+
 /** How far back a meaning stands: above 0 it is told only where nothing before it is. Its lines may still be given as the reason of that. */
 export const reserveOf = (one: Meaning): number =>
-  one === OF_AN_INSTALLER || one === INSTALLER_ENDS ? 1 : OF_STARTS.some(([, other]) => other === one) ? 2 : 0;
+  one === OF_AN_INSTALLER || one === INSTALLER_ENDS ? 1 : isOfErrorAlone(one) || OF_STARTS.some(([, other]) => other === one) ? 2 : 0;
 
-/** What a complaint means whose error is known to keep a program from starting, in whatever sentence it stands. Anybody may miss a file. */
+/** What a complaint means whose error is known to be trouble, or to keep a program from starting, in whatever sentence it stands. Anybody may miss a file. */
 export function meaningOfError(said: string): Meaning | null {
   const known = errorIn(withoutMentions(said));
+  if (known?.[3] !== undefined) return OF_ERRORS.get(known[3]) ?? null;
   if (known?.[1] == null || !startNeeds.holds(known[2]) || known[2] === 'file') return null;
   return OF_STARTS.find(([table]) => table.includes(known))?.[1] ?? null;
 }

@@ -142,4 +142,5 @@ export const RULE_PHRASES = {
   'etcdctl asked at port {port}, which is the API server’s; etcd serves its clients at 2379.':
     'etcdctl 访问的端口 {port} 属于 API server；etcd 的客户端端口是 2379。',
   'Ask again at the port of etcd.': '改用 etcd 的端口重新访问。',
+  'etcd meets an error that keeps it from working': 'etcd 遇到使其无法工作的错误',
 } as const;

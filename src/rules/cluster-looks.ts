@@ -1,3 +1,4 @@
+import { FIREWALL_STOPS } from '../model/known-errors/machine.ts';
 import { RESTORE_MOVED } from '../model/known-errors/etcd-clients.ts';
 import { KUBELET_SILENT, POD_RESTARTS } from '../model/known-errors/programs.ts';
 import { NO_NODES, PLUGIN_UNREADY, RULES_UNWRITTEN, STILL_STARTING, WRONG_CACHE } from '../model/meanings/control-plane.ts';
@@ -10,6 +11,33 @@ const byWords = (rules: readonly string[], of: RegExp, step: Look['step'], comma
 
 /** The first step for what nodes, pods and clients report, where the steps of their rule are about something else; the first that fits counts. */
 export const CLUSTER_LOOKS: readonly Look[] = [
+  {
+    rules: ['host-network-failing'],
+    causes: null,
+    of: FIREWALL_STOPS,
+    step: { en: 'See on that machine which ports its firewall lets in.', zh: '在该机器上查看防火墙放行了哪些端口。' },
+    command: '{shell}ufw status || {shell}firewall-cmd --list-all || {shell}iptables -S INPUT',
+  },
+  {
+    rules: ['apiserver-etcd-errors'],
+    causes: null,
+    of: /\bproto: |\bis registered for version\b/,
+    step: {
+      en: 'See in the log of the API server which kind and which key it cannot read. Save a snapshot before any key is changed in etcd.',
+      zh: '在 API server 的日志中查看无法读取的是哪类对象、哪个 key。修改 etcd 中任何 key 之前先保存快照。',
+    },
+    command: '{apiLog}',
+  },
+  {
+    rules: ['access-refused'],
+    causes: null,
+    of: /\b[Nn]o API token found\b/,
+    step: {
+      en: 'See whether the controller manager is given the key for tokens (--service-account-private-key-file).',
+      zh: '查看 controller manager 是否配置了签发令牌的密钥（--service-account-private-key-file）。',
+    },
+    command: '{settings} | grep service-account',
+  },
   {
     rules: null,
     causes: ['plain-text', 'unknown-authority'],

@@ -1,7 +1,7 @@
 import { ALL_DEAD, LOCK_LOST } from '../model/known-errors/etcd-clients.ts';
 import { causeOf } from '../model/error-words.ts';
 import type { Lang } from '../model/lang.ts';
-import { INSTALLER_ENDS, meaningOf, wasNotReached } from '../model/meanings.ts';
+import { INSTALLER_ENDS, isOfErrorAlone, meaningOf, wasNotReached } from '../model/meanings.ts';
 import { NO_NODES, PLUGIN_UNREADY, RULES_UNWRITTEN, STILL_STARTING, TOO_LATE, WRONG_CACHE } from '../model/meanings/control-plane.ts';
 import { KINE_COMPACTION } from '../model/meanings/data.ts';
 import { SNAPSHOT_UNSENT } from '../model/meanings/etcd.ts';
@@ -56,6 +56,7 @@ const TITLES: readonly (readonly [rule: string, holds: (told: Told) => boolean, 
   ['quorum-lost', ({ text }) => ALL_DEAD.test(text), phrase('Every member of an etcd cluster is down')],
   ['datastore-failing', ({ text }) => KINE_COMPACTION.test(text), phrase('kine fails to compact its database')],
   ['control-plane-not-started', ({ complaint }) => STEP_FAILED.test(complaint.sentence), phrase('A step of the installation failed')],
+  ['member-down', ({ meaning }) => isOfErrorAlone(meaning), phrase('etcd meets an error that keeps it from working')],
   ['member-down', ({ text }) => /\bdefragment/.test(text), phrase('A defragmentation was not done in time')],
   ['member-down', ({ text }) => SNAPSHOT_UNSENT.test(text), phrase('A member that is behind does not get the leader’s snapshot')],
   ['etcd-refused', ({ complaint }) => complaint.component === 'k8s-dqlite', phrase('The datastore, dqlite, does not answer')],

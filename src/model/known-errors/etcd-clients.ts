@@ -1,5 +1,5 @@
 import { phrase } from '../phrases.ts';
-import type { Known } from './known.ts';
+import { telling, type Known } from './known.ts';
 
 /** Why etcd, which runs, does not do what a client asks, however often it asks. Upstream: etcd `api/v3rpc/rpctypes/error.go`. */
 const REJECTIONS: readonly Known[] = [
@@ -54,10 +54,13 @@ export const OF_ETCD_CLIENTS: readonly Known[] = [
     /\bLearner (\S+) stalled at\b/,
     (name) => phrase('the new member {name} does not catch up, and is removed again: the others may not reach its port 2380', { name }),
   ],
-  [/\betcd data directory is not empty/, phrase('this machine has an etcd with data already: a cluster is bootstrapped once')],
+  telling('member-down', [/\betcd data directory is not empty/, phrase('this machine has an etcd with data already: a cluster is bootstrapped once')]),
   [/\betcd client (?:is )?(?:already )?closed|\bthe client connection is closing/, phrase('the program uses a client that it has closed itself')],
   [/^peer URL held by (\S+)/, (name) => phrase('the old member {name} still holds its address, and has to be removed first', { name }), 'members'],
   [RESTORE_MOVED, phrase('etcdctl restores no snapshots since 3.6: etcdutl does, with the same flags')],
   [ALL_DEAD, phrase('no pod of that etcd cluster is left, and its operator does not start it again: it has to be restored from a backup'), 'no-etcd'],
-  [/\bError (?:1020|1205|1213)\b.*try restarting transaction/, phrase('the database gave the transaction up, as it conflicted with another one')],
+  telling('datastore-failing', [
+    /\bError (?:1020|1205|1213)\b.*try restarting transaction/,
+    phrase('the database gave the transaction up, as it conflicted with another one'),
+  ]),
 ];

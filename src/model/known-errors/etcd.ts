@@ -1,5 +1,5 @@
 import { phrase } from '../phrases.ts';
-import type { Known } from './known.ts';
+import { telling, type Known } from './known.ts';
 
 /**
  * Errors of etcd and its files. Upstream: etcd `api/v3rpc/rpctypes/error.go`, `server/embed/config.go`, `server/config/config.go`,
@@ -16,7 +16,10 @@ export const OF_ETCD: readonly Known[] = [
   [/waiting for the applied index took too long/, phrase('etcd gave up on a request: the member is behind with applying what was committed'), 'gave-up'],
   [/etcdserver: request timed out/, phrase('etcd gave up on a request, as it does without a quorum or with slow disks'), 'gave-up'],
   [/etcdserver: server stopped/, phrase('the member that was asked was shutting down')],
-  [/etcdserver: not capable/, phrase('the members have not agreed on a version yet: the cluster has not formed, or one is too old')],
+  telling('apiserver-etcd-errors', [
+    /etcdserver: not capable/,
+    phrase('the members have not agreed on a version yet: the cluster has not formed, or one is too old'),
+  ]),
   [/etcdserver: not leader|no leader endpoint given/, phrase('only the leader does that, and another member was asked')],
   [/bad leader transferee/, phrase('the member that was to lead is unknown, or a learner')],
   [/requested lease not found/, phrase('the client’s etcd lease had expired or was revoked')],
@@ -27,7 +30,7 @@ export const OF_ETCD: readonly Known[] = [
   [/corrupt cluster|\bCORRUPT\b/, phrase('etcd found its data damaged'), 'corrupt'],
   [/required revision has been compacted/, phrase('the revision asked for had been compacted'), 'compacted'],
   [/required revision is a future revision/, phrase('etcd had not come as far as the revision asked for'), 'compacted'],
-  [/Cache consistency check failed/, phrase('its copy is not what etcd holds')],
+  telling('stale-watch-cache', [/Cache consistency check failed/, phrase('its copy is not what etcd holds')]),
   [/Too large resource version/, phrase('what was asked for is newer than what is there')],
   [/learner member which is in sync with leader|learner is not ready/, phrase('the learner had not caught up with the leader'), 'members'],
   [/not enough started members/, phrase('not enough members were started'), 'members'],
@@ -56,14 +59,17 @@ export const OF_ETCD: readonly Known[] = [
   [/\bETCD_\w+\W+ is shadowed by/, phrase('a setting stands both in the environment and on the command line'), 'setting'],
   [/bad discovery cluster/, phrase('the list of members that its discovery service gave is not valid'), 'setting'],
   // the start script of Bitnami's image
-  [/Headless service domain does not have an IP per initial member/, phrase('DNS does not give an address for each member, so the script does not start etcd')],
+  telling('member-down', [
+    /Headless service domain does not have an IP per initial member/,
+    phrase('DNS does not give an address for each member, so the script does not start etcd'),
+  ]),
   [/There was no snapshot to restore/, phrase('no other member answers and there is no snapshot, so the script does not start etcd'), 'members'],
   [
     /bad member ID arg \(strconv\.ParseUint: parsing \\?"\\?"/,
     phrase('a script gave etcdctl an empty member id: it did not find this member in the cluster’s list'),
   ],
   // k3s and rke2 print this whenever their etcd stops
-  [/etcd stopped - if this node was removed/, phrase('its etcd had stopped'), 'closed'],
+  telling('member-down', [/etcd stopped - if this node was removed/, phrase('its etcd had stopped'), 'closed']),
   [/dataDir has been destroyed/, phrase('its data directory is gone, while the cluster still lists it as a member'), 'membership'],
   // who looks after a cluster tells of others, and etcdctl of what it did
   [/(?<!\bmembers\b.{0,30}|\bbe |^Member \w+ )removed from (?:the )?cluster/, phrase('it had been removed from the cluster'), 'membership'],
@@ -125,11 +131,11 @@ export const OF_ETCD: readonly Known[] = [
     'setting',
   ],
   [/unexpected TLS cipher suite \\*"(\w+)/, (name) => phrase('this version does not know the cipher suite {name} in --cipher-suites', { name }), 'setting'],
-  [
+  telling('member-down', [
     /\bremoved all voters\b/,
     phrase('no voting member would be left, as when a new cluster is forced on a learner: that takes a voting member’s data, or a snapshot'),
-  ],
-  [/\brafthttp: error limit exceeded/, phrase('a message of a peer was larger than raft takes (512 MB)')],
+  ]),
+  telling('member-down', [/\brafthttp: error limit exceeded/, phrase('a message of a peer was larger than raft takes (512 MB)')]),
   [
     /keyindex: put with unexpected smaller revision|\bgot an unexpected smaller revision/,
     phrase('the revisions in its database are out of order, so it cannot start from this data'),
@@ -145,13 +151,16 @@ export const OF_ETCD: readonly Known[] = [
     /cluster cannot be downgraded|v3demo cannot be disabled once|invalid downgrade; server version/,
     phrase('it is older than the etcd that wrote its data, and etcd does not start with a newer version’s data'),
   ],
-  [/incompatible with current running cluster/, phrase('its version is too far from the cluster’s: etcd is upgraded one minor version at a time')],
+  telling('member-down', [
+    /incompatible with current running cluster/,
+    phrase('its version is too far from the cluster’s: etcd is upgraded one minor version at a time'),
+  ]),
   [/exist without desired file permission/, phrase('its data directory must be open to its owner alone (chmod 700)')],
-  [/fileutil: file already locked/, phrase('another process holds its data directory, most likely an etcd that still runs')],
-  [
+  telling('member-down', [/fileutil: file already locked/, phrase('another process holds its data directory, most likely an etcd that still runs')]),
+  telling('member-down', [
     /holds the file lock\b|db file is flocked by another process/,
     phrase('it waits for its database file: another etcd still holds it, or the disk is very slow'),
-  ],
+  ]),
   [/both member and proxy directories exist/i, phrase('its data directory holds both a member’s and a proxy’s data'), 'data'],
   [/failed to update; member unknown|failed to find local ID in cluster members/, phrase('its log and its database disagree on who the members are'), 'data'],
   [
@@ -167,7 +176,10 @@ export const OF_ETCD: readonly Known[] = [
   [/state\.commit \d+ is out of range/, phrase('its log on disk lacks entries that it had committed, so it cannot start from this data'), 'data'],
   [/conflict with committed entry/, phrase('the leader’s log contradicts what it had committed: the cluster was restored or forced anew without it'), 'data'],
   // etcd `server/storage/util.go`, `server/etcdserver/apply_v2.go`
-  [/detected disallowed (?:custom content in v2store|v2 WAL)/, phrase('it holds data of the v2 API, with which etcd 3.6 does not start')],
+  telling('member-down', [
+    /detected disallowed (?:custom content in v2store|v2 WAL)/,
+    phrase('it holds data of the v2 API, with which etcd 3.6 does not start'),
+  ]),
   [/\bopen (\/\S+)\/[^\s/]+\.part: no such file/, (folder) => phrase('the folder {folder} does not exist', { folder }), 'file'],
   [/expected sha256 \[/, phrase('the SHA-256 at its end does not match its content')],
   [/snapshot missing hash|checksum not found/, phrase('it carries no SHA-256: it was cut short, or copied from a data directory instead of saved'), 'data'],
@@ -191,5 +203,5 @@ export const OF_ETCD: readonly Known[] = [
   ],
   [/(?:^|panic: )invalid page type: \d+/, phrase('a page of its database file is damaged')],
   [/^meta page \d/, phrase('neither of its meta pages can be read')],
-  [/failed to purge (?:wal|snap)[^:]*: open .*no such file or directory/, phrase('its data directory was taken away while it ran')],
+  telling('member-down', [/failed to purge (?:wal|snap)[^:]*: open .*no such file or directory/, phrase('its data directory was taken away while it ran')]),
 ];

@@ -1,5 +1,5 @@
 import { phrase } from '../phrases.ts';
-import type { Known } from './known.ts';
+import { telling, type Known } from './known.ts';
 
 /** A call to a container runtime that ran out of time. Commands within containers, and pulls of images, do so for reasons of their own. */
 export const RUNTIME_HANGS = String.raw`\b(?:ContainerStatus|PodSandboxStatus|List(?:Containers|PodSandbox|Images)|Stop(?:Container|PodSandbox)|Remove(?:Container|PodSandbox)|(?:Create|Start)Container|(?:Version|Status) from runtime service|getting status of runtime|KillContainerError|getPodContainerStatuses)\b.{0,300}\bDeadlineExceeded|\boperation timeout: context deadline exceeded`;
@@ -38,8 +38,8 @@ export const OF_MACHINE: readonly Known[] = [
   [/database or disk is full/, phrase('no space was left on the disk'), 'disk-full'],
   [/database is locked/, phrase('the database stayed locked by another write')],
   [/database disk image is malformed|file is not a database/, phrase('the file of the SQLite database is damaged')],
-  [/\bdisk I\/O error\b|unable to open database file/, phrase('SQLite could not read or write its file')],
-  [/Too many connections|too many clients already|remaining connection slots/, phrase('the database took no more connections')],
+  telling('datastore-failing', [/\bdisk I\/O error\b|unable to open database file/, phrase('SQLite could not read or write its file')]),
+  telling('datastore-failing', [/Too many connections|too many clients already|remaining connection slots/, phrase('the database took no more connections')]),
   [
     /\bAccess denied for user '([^']+)'|\bpassword authentication failed for user \\*"([^"\\]+)/,
     (user) => phrase('the database does not let {user} in with that password, or from that machine', { user }),
@@ -53,7 +53,10 @@ export const OF_MACHINE: readonly Known[] = [
   [/oidc: authenticator .*not initialized/, phrase('the API server had not reached its OIDC issuer yet'), 'auth'],
   [new RegExp(NAME_HELD), phrase('the container runtime is still busy with an earlier try, as when its disk is slow')],
   [new RegExp(RUNTIME_HANGS), phrase('the container runtime did not answer in time'), 'timeout'],
-  [/\bnode\/(\S+) missing (?:InternalDNS|InternalIP)/, (node) => phrase('the node {node} lists no internal address or name', { node })],
+  telling('node-not-ready', [
+    /\bnode\/(\S+) missing (?:InternalDNS|InternalIP)/,
+    (node) => phrase('the node {node} lists no internal address or name', { node }),
+  ]),
   [/are not subset of control plane node ips/, phrase('a member of etcd advertises an address that is none of the control-plane machines’')],
   [
     /critical configuration mismatched: ([\w.-]+)/,
@@ -72,7 +75,7 @@ export const OF_MACHINE: readonly Known[] = [
   [/raft_start\(\): io: .*\bsegment\b/, phrase('a segment of the log of its datastore, dqlite, is damaged')],
   [/critical configuration (?:value )?mismatch/, phrase('a setting that all servers must share differs from theirs'), 'setting'],
   [/\btransmit queue \d+ timed out|\bHardware Unit Hang\b/, phrase('its queue of packets stood still, so the kernel resets it')],
-  [FIREWALL_STOPS, (from, port) => phrase('the firewall stops what {from} sends to port {port}', { from, port })],
+  telling('host-network-failing', [FIREWALL_STOPS, (from, port) => phrase('the firewall stops what {from} sends to port {port}', { from, port })]),
   [/^Destination Host Unreachable$/, phrase('no machine on its network holds that address')],
   [/^OutOf(cpu|memory|pods|\w[\w./-]*)$/, (what) => phrase('its node has too little free {what} for what it asks for', { what })],
   [/\bconnection\d+:\d+: (?:detected conn error|ping timeout)/, phrase('the connection to an iSCSI target broke, so the disks on it do not answer')],

@@ -1,5 +1,5 @@
 import { phrase } from '../phrases.ts';
-import type { Known } from './known.ts';
+import { telling, type Known } from './known.ts';
 
 /** Why the kubelet, a container runtime, k3s or rke2 does not come up on a machine. Every error with a cause that stands here is told as such, in whatever table it is. */
 export const OF_NODES: readonly Known[] = [
@@ -74,11 +74,11 @@ export const OF_NODES: readonly Known[] = [
     phrase('the address that it is told to use for its node (--node-ip) is none of the machine’s'),
     'kubelet-setting',
   ],
-  [/\bCannot set property TasksAccounting\b/, phrase('systemd is too old for the kubelet’s cgroup driver: it has to be updated')],
-  [
+  telling('node-not-ready', [/\bCannot set property TasksAccounting\b/, phrase('systemd is too old for the kubelet’s cgroup driver: it has to be updated')]),
+  telling('node-not-ready', [
     /\berror creating overlay mount to \S+: (?:no such file|invalid argument|too many levels)|\breadlink \S+\/overlay2\S*: (?:no such file|invalid argument)/,
     phrase('layers of its images are missing or damaged in Docker’s storage, as after a power cut or a cleaning by hand'),
-  ],
+  ]),
   [
     /\ba second manifest of one static pod lies among the manifests/,
     phrase('the kubelet reads every file in that folder, so it may run the copy and not what was edited: keep copies elsewhere'),
@@ -128,30 +128,45 @@ export const OF_NODES: readonly Known[] = [
     /\bpod cidr not assigned\b/,
     phrase('the node has no range for pods: the cluster was set up without --pod-network-cidr, or the controller manager hands out none'),
   ],
-  [/\bcni0\\*" already has an IP address different from/, phrase('the bridge cni0 still has an address from an earlier cluster or pod range')],
+  telling('pod-network-failing', [
+    /\bcni0\\*" already has an IP address different from/,
+    phrase('the bridge cni0 still has an address from an earlier cluster or pod range'),
+  ]),
   [
     /\bdockershim\.sock: connect: no such file/,
     phrase(
       'dockershim is gone since Kubernetes 1.24, and who asks there, as crictl does by default, has to be told the runtime’s socket; the runtime may be well',
     ),
   ],
-  [/\/run\/flannel\/subnet\.env: no such file/, phrase('flannel’s pod, which writes /run/flannel/subnet.env, has not run on the node since it booted')],
-  [/\/var\/lib\/calico\/nodename: no such file/, phrase('calico-node, which writes /var/lib/calico/nodename, does not run on the node')],
-  [
+  telling('pod-network-failing', [
+    /\/run\/flannel\/subnet\.env: no such file/,
+    phrase('flannel’s pod, which writes /run/flannel/subnet.env, has not run on the node since it booted'),
+  ]),
+  telling('pod-network-failing', [
+    /\/var\/lib\/calico\/nodename: no such file/,
+    phrase('calico-node, which writes /var/lib/calico/nodename, does not run on the node'),
+  ]),
+  telling('pod-network-failing', [
     /flannel net config doesn't contain \\*"([^"\\]+)/,
     (range) => phrase('flannel’s range of addresses does not hold the node’s own, {range}: it differs from the cluster’s pod range', { range }),
-  ],
-  [
+  ]),
+  telling('pod-network-failing', [
     /can't initialize ip6?tables table\W+(\w+)/,
     (name) => phrase('the kernel offers no table {name} for iptables: its module is missing, or the machine uses nftables', { name }),
-  ],
-  [
+  ]),
+  telling('node-not-ready', [
     /\bclient version ([\d.]*\d) is too (?:new|old)\b/,
     (version) => phrase('Docker’s client speaks API {version}, and its daemon does not: the two are of different releases', { version }),
-  ],
+  ]),
   [/\bavc: +denied\b.*\bcomm="([^"]+)".*\bpermissive=0/, (program) => phrase('SELinux forbids {program} what it tries', { program })],
-  [/\bfailed to get (?:external|instance) ID from cloud provider/, phrase('the cloud knows no machine by the node’s name, or does not let the kubelet ask')],
-  [/failed to find plugin \\*"([\w-]+)\\*" in path/, (name) => phrase('the CNI program {name} is not installed on the node', { name })],
+  telling('node-not-ready', [
+    /\bfailed to get (?:external|instance) ID from cloud provider/,
+    phrase('the cloud knows no machine by the node’s name, or does not let the kubelet ask'),
+  ]),
+  telling('pod-network-failing', [
+    /failed to find plugin \\*"([\w-]+)\\*" in path/,
+    (name) => phrase('the CNI program {name} is not installed on the node', { name }),
+  ]),
 ];
 
 /** Why kind, minikube or kops gives up. Upstream: kubernetes-sigs/kind `pkg/cluster/internal`, kubernetes/kops `pkg/instancegroups`. */
@@ -175,7 +190,10 @@ export const OF_INSTALLERS: readonly Known[] = [
     /Host \[(\S+)\] is not able to connect to the following ports: \[([^\]]+)\]/,
     (host, ports) => phrase('{host} does not get through to {ports}: a firewall is in the way, as a rule', { host, ports }),
   ],
-  [/\bFailed to get job complete status for job ([\w-]+)/, (job) => phrase('the job {job} was not done within addon_job_timeout: its pod tells why', { job })],
+  telling('control-plane-not-started', [
+    /\bFailed to get job complete status for job ([\w-]+)/,
+    (job) => phrase('the job {job} was not done within addon_job_timeout: its pod tells why', { job }),
+  ]),
   [
     /\bunexpected on-disk state\b.*\bmismatch for file \\*"([^"\\]+)/,
     (file) => phrase('{file} was changed on the node, and is no longer what its MachineConfig says', { file }),

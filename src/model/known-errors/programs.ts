@@ -1,5 +1,5 @@
 import { phrase } from '../phrases.ts';
-import type { Known } from './known.ts';
+import { telling, type Known } from './known.ts';
 
 const MODULES: Readonly<Record<string, string>> = { bridge: 'br_netfilter', netfilter: 'nf_conntrack' };
 
@@ -29,11 +29,11 @@ export const OF_PROGRAMS: readonly Known[] = [
     'contents',
   ],
   [/\btoomanyrequests: |\breached your (?:unauthenticated )?pull rate limit/, phrase('the registry lets this address pull no more images for now')],
-  [
+  telling('control-plane-not-started', [
     /\bhostPath type check failed: (\S+) is not a (?:file|directory|socket file)/,
     (file) => phrase('its manifest mounts {file}, which is not there on the machine, or is of another type', { file }),
     'file',
-  ],
+  ]),
   [/is shadowed by corresponding command-line flag/, phrase('a setting stands both in the environment and on the command line')],
   [/\bparsing \[(\/[^\s:]+):(\d+)\] ?: /, (file, line) => phrase('{file} is wrong in line {line}', { file, line }), 'contents'],
   [/\$'(?:\{)?\\+r'|\(\)\\+r'|\^M: bad interpreter/, phrase('a script has the line ends of Windows (CRLF), which the shell does not take'), 'contents'],
@@ -54,7 +54,10 @@ export const OF_PROGRAMS: readonly Known[] = [
     (name) => phrase('its settings name the interface {name}, which the machine does not have', { name }),
     'setting',
   ],
-  [/\bNetlink: error: Operation not permitted\b/, phrase('keepalived may not add or remove addresses: it lacks the capability NET_ADMIN')],
+  telling('control-plane-not-started', [
+    /\bNetlink: error: Operation not permitted\b/,
+    phrase('keepalived may not add or remove addresses: it lacks the capability NET_ADMIN'),
+  ]),
   [/address already in use/, phrase('the address was in use already'), 'address'],
   [/listen \w+ ([^\s"]+): bind: cannot assign requested address/, (address) => phrase('the address {address} is none of the host’s', { address }), 'address'],
   [/dial unix ([^\s":]+): connect: (?:no such file or directory|connection refused)/, (file) => phrase('nothing listened at {file}', { file }), 'refused'],
@@ -98,7 +101,7 @@ export const OF_PROGRAMS: readonly Known[] = [
   [/^(?:[Ff]ailed with result '|Result: )([\w-]+)/, (result) => phrase('systemd gives {result} as the reason', { result })],
   [/\bstart operation timed out|\ba timeout was exceeded/, phrase('it did not become ready within the time that systemd gives it')],
   [/[Ss]tart request repeated too quickly/, phrase('it failed so often that systemd gave up')],
-  [/error listing data dir: (\S+)/, (file) => phrase('it could not read its data directory, {file}', { file })],
+  telling('member-down', [/error listing data dir: (\S+)/, (file) => phrase('it could not read its data directory, {file}', { file })]),
   [/(?:open|mkdir|stat|read|unlink|create) (\/[^\s":]+): permission denied/, (file) => phrase('it has no permission for {file}', { file }), 'file'],
   [/invalid (?:argument|value) ".*" for (?:flag )?"?(?:-\w, )?(--?[\w-]+)/, (flag) => phrase('the value of {flag} is not valid', { flag }), 'setting'],
   [/\b([a-z][\w-]+) is a required flag/, (flag) => phrase('the flag --{flag} is missing', { flag }), 'setting'],
@@ -132,10 +135,10 @@ export const OF_PROGRAMS: readonly Known[] = [
     'contents',
   ],
   [/yaml: .*: from file (\/\S+)$/, (file) => phrase('{file} holds no valid configuration', { file }), 'contents'],
-  [
+  telling('apiserver-etcd-errors', [
     /\b(?:cacher|ListAndWatch)\b.*\bno kind \\*"\w+\\*" is registered for version \\*"([^"\\]+)/,
     (name) => phrase('etcd holds objects as {name}, which this API server does not know', { name }),
-  ],
+  ]),
   [
     /no kind \\*"\w+\\*" is registered for version \\*"([^"\\]+)(?=\\*"|$)/,
     (name) => phrase('a file that it reads is written for {name}, which this version does not know', { name }),
@@ -169,10 +172,10 @@ export const OF_PROGRAMS: readonly Known[] = [
   ],
   [/(?:node CIDR size|mask size of cluster CIDR) must be/i, phrase('--cluster-cidr is smaller than the range that each node gets of it'), 'pod-ranges'],
   [/\bunable to select an IP from lo\b/, phrase('the address that it was given for the machine is a loopback address'), 'route'],
-  [
+  telling('node-not-ready', [
     /\bget device for dir \\*"([^"\\]+)\\*": could not find device/,
     (path) => phrase('it finds no device for {path}, as on btrfs within a container', { path }),
-  ],
+  ]),
   [
     /no default routes found|Unable to find default route|unable to select an IP from default routes/i,
     phrase('the machine has no default route, by which it finds its own address'),
@@ -199,7 +202,10 @@ export const OF_PROGRAMS: readonly Known[] = [
     phrase('it does not find the cgroups: it may be too old for cgroup v2'),
     'cgroups',
   ],
-  [/invalid kernel flag: ([\w/]+)/, (setting) => phrase('the kernel setting {setting} is not as protectKernelDefaults demands', { setting })],
+  telling('node-not-ready', [
+    /invalid kernel flag: ([\w/]+)/,
+    (setting) => phrase('the kernel setting {setting} is not as protectKernelDefaults demands', { setting }),
+  ]),
   [
     /could not restore state from checkpoint.*?\/((?:cpu|memory)_manager_state)/,
     (file) => phrase('{file} was written for another policy, or other processors or memory', { file }),
@@ -239,8 +245,11 @@ export const OF_PROGRAMS: readonly Known[] = [
   ],
   [/(?:creating leases|storage (?:factory|backend)).*(?:deadline exceeded|timed out)/, phrase('etcd did not answer in time'), 'timeout'],
   // apiserver `pkg/storage/value`, `pkg/storage/etcd3/store.go`
-  [/no matching (?:prefix|key) (?:was )?found|invalid padding on input|message authentication failed/, phrase('none of its keys decrypts what etcd holds')],
-  [/error in cryptographic primitive/, phrase('the token was signed with a key that the API server does not have'), 'auth'],
+  telling('encryption-at-rest-failing', [
+    /no matching (?:prefix|key) (?:was )?found|invalid padding on input|message authentication failed/,
+    phrase('none of its keys decrypts what etcd holds'),
+  ]),
+  telling('access-refused', [/error in cryptographic primitive/, phrase('the token was signed with a key that the API server does not have'), 'auth']),
   [/\btoken (?:has expired|is expired|has been invalidated)/i, phrase('the token is valid no more'), 'auth'],
   [
     /Token could not be validated|token is not valid yet|token used before issued/i,
@@ -264,7 +273,11 @@ export const OF_PROGRAMS: readonly Known[] = [
     'auth',
   ],
   [/\bapiserver (?:not ready|is shutting down)\b/, phrase('the API server answered that it was starting or stopping'), 'unavailable'],
-  [/an error on the server \(\\*"\\*"\)/, phrase('the connection was closed without an answer, as by a load balancer with no API server behind it'), 'closed'],
+  telling('apiserver-unavailable', [
+    /an error on the server \(\\*"\\*"\)/,
+    phrase('the connection was closed without an answer, as by a load balancer with no API server behind it'),
+    'closed',
+  ]),
   [
     /\bcluster IP (\S+) for service \S+ is not within the service CIDR/,
     (address) =>
@@ -292,14 +305,14 @@ export const OF_PROGRAMS: readonly Known[] = [
   ],
   [/\bsubject access review was not approved/, phrase('who asks for that certificate lacks the role by which such requests are approved unasked'), 'auth'],
   [/\bunmount\b.*\b(?:device or resource|target is) busy/, phrase('a process still uses what is to be unmounted')],
-  [
+  telling('apiserver-etcd-errors', [
     /\bproto: (?:\w+: )?(?:illegal (?:tag|wireType)|wrong wireType)/,
     phrase('an object that etcd holds cannot be decoded: its key has to be found, and mended or deleted'),
-  ],
-  [
+  ]),
+  telling('access-refused', [
     /\b[Nn]o API token found for service account/,
     phrase('no tokens are made for service accounts: the controller manager lacks --service-account-private-key-file'),
-  ],
+  ]),
   [/\bfailed calling webhook \\*"([^"\\]+)/, (name) => phrase('the API server has to ask the webhook {name} first, and that failed', { name })],
   [
     /\bprivate key is passphrase protected|\bssh: no key found|\bssh: unable to authenticate/,
@@ -307,22 +320,28 @@ export const OF_PROGRAMS: readonly Known[] = [
     'setting',
   ],
   [/\bNode \S+ is invalid: .*\bno more than 63\b/, phrase('the node’s name is longer than the 63 characters that a label may have')],
-  [/\bfs change event\b.*\bREMOVE\b.*\bno network config found/, phrase('the configuration of the network plugin was removed from /etc/cni/net.d')],
+  telling('pod-network-failing', [
+    /\bfs change event\b.*\bREMOVE\b.*\bno network config found/,
+    phrase('the configuration of the network plugin was removed from /etc/cni/net.d'),
+  ]),
   [KUBELET_SILENT, phrase('its kubelet no longer reports to the API server')],
   [/\bPLEG is not healthy: pleg was\b/, phrase('the container runtime gives no list of its containers in time')],
   [/no remaining CIDRs|\bCIDRNotAvailable\b/, phrase('the cluster’s range of pod addresses has no part left for another node')],
   [/\bplugin\/loop: Loop\b/, phrase('CoreDNS is sent back to itself: the resolv.conf that the kubelet gives to pods names a loopback address')],
-  [
+  telling('node-not-ready', [
     /\bunable to upgrade connection: pod does not exist/,
     phrase('the API server reached another kubelet than that of the pod’s node: several nodes give the same address (--node-ip)'),
-  ],
+  ]),
   [
     /\bno matches for kind \\*"(\w+)\\*" in version \\*"([^"\\]+)/,
     (name, version) =>
       phrase('the cluster serves no {name} in {version}: that version was removed, or its CustomResourceDefinition is missing', { name, version }),
   ],
   [POD_RESTARTS, (name, pod) => phrase('the container {name} of the pod {pod} ends again and again', { name, pod })],
-  [/larger than max \(\d+ vs\. 2147483647\)/, phrase('one answer of etcd would be larger than 2 GiB: there are too many objects of that kind to list at once')],
-  [/\bno preferred addresses found\b/, phrase('the node lists no address by which the API server could reach its kubelet')],
+  telling('apiserver-etcd-errors', [
+    /larger than max \(\d+ vs\. 2147483647\)/,
+    phrase('one answer of etcd would be larger than 2 GiB: there are too many objects of that kind to list at once'),
+  ]),
+  telling('node-not-ready', [/\bno preferred addresses found\b/, phrase('the node lists no address by which the API server could reach its kubelet')]),
   [/no IP addresses available in range/, phrase('the node has no pod address left')],
 ];

@@ -72,7 +72,7 @@ export const CONTROL_PLANE: readonly Meaning[] = [
   meaning(
     'control-plane-not-started',
     {
-      says: `${near(CONTROL_PLANE_POD, POD_ILL, 200)}|${NOT_STARTED_CUT}|${OWN_REGISTRY}|\\bOCI runtime create failed\\b|\\bfailed to create (?:containerd|shim)\\b`,
+      says: `${near(CONTROL_PLANE_POD, POD_ILL, 200)}|${NOT_STARTED_CUT}|${OWN_REGISTRY}|\\bfailed pulling image \\W*\\S*/pause\\b|\\bOCI runtime create failed\\b|\\bfailed to create (?:containerd|shim)\\b`,
     },
     API_DOWN,
   ),
@@ -91,7 +91,7 @@ export const CONTROL_PLANE: readonly Meaning[] = [
   meaning(
     'pod-network-failing',
     {
-      says: String.raw`\bnetwork for (?:sandbox|pod)\b|\bnetworkPlugin cni failed\b|\bno IP addresses available in range\b|\bno remaining CIDRs\b|\bCIDRNotAvailable\b|\bpod cidr not assigned\b|\bfailed \(add\): |\bError (?:while )?adding (?:\S+ )?to (?:cni )?network\b|\bCouldn't fetch network config\b|\bfs change event\b.*\bREMOVE\b.*\bno network config found`,
+      says: String.raw`\bnetwork for (?:sandbox|pod)\b|\bnetworkPlugin cni failed\b|\bno IP addresses available in range\b|\bno remaining CIDRs\b|\bCIDRNotAvailable\b|\bpod cidr not assigned\b|\bfailed \(add\): |\bError (?:while )?adding (?:\S+ )?to (?:cni )?network\b|\bCouldn't fetch network config\b`,
     },
     ['node-not-ready', ...API_DOWN],
   ),
