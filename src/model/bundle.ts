@@ -89,6 +89,9 @@ export interface Source {
   readonly to: EpochMicros | null;
 }
 
+/** Whether a source is the log of a container that is no part of the control plane. */
+export const isPodLog = (source: Source | null | undefined): boolean => source?.component === 'other' && source.container !== null;
+
 const SAME = 'same content as ';
 
 /** The reason for skipping an entry with the same content as another. */

@@ -1,11 +1,11 @@
-import { FIREWALL_STOPS } from '../model/known-errors/machine.ts';
 import { RESTORE_MOVED } from '../model/known-errors/etcd-clients.ts';
+import { FIREWALL_STOPS } from '../model/known-errors/machine.ts';
 import { KUBELET_SILENT, POD_RESTARTS } from '../model/known-errors/programs.ts';
 import { NO_NODES, PLUGIN_UNREADY, RULES_UNWRITTEN, STILL_STARTING, WRONG_CACHE } from '../model/meanings/control-plane.ts';
 import { OF_VELERO_RESTORE } from '../model/meanings/data.ts';
 import { OF_MACHINES, STEP_FAILED } from '../model/meanings/operators.ts';
 import { API_SERVER_TO_ETCD, BOOTSTRAP, IGNITION, REGISTRY } from '../model/reading-table.ts';
-import type { Look } from './first-look.ts';
+import type { Look } from './common-looks.ts';
 
 const byWords = (rules: readonly string[], of: RegExp, step: Look['step'], command: string | null): Look => ({ rules, causes: null, of, step, command });
 

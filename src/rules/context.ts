@@ -1,3 +1,4 @@
+import { isPodLog } from '../model/bundle.ts';
 import type { Citation } from '../model/evidence.ts';
 import type { FactType, PlacedFact } from '../model/fact.ts';
 import type { Correct, History } from '../model/history.ts';
@@ -92,7 +93,7 @@ export function makeRuleContext({ source, history, correct, lang = 'en', cut = n
         ),
     evidenceEnd: (entry, component) =>
       source.sources().reduce((end, one) => (one.entry === entry && one.component === component ? Math.max(end, endAround(one)) : end), -Infinity),
-    holdsPodLogs: (entry) => source.sources().some((one) => one.entry === entry && one.component === 'other' && one.container !== null),
+    holdsPodLogs: (entry) => source.sources().some((one) => one.entry === entry && isPodLog(one)),
     distribution: distributions(source),
     facts(type) {
       const known = cache.get(type);

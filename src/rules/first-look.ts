@@ -1,4 +1,4 @@
-import { causeOf, type Cause } from '../model/error-words.ts';
+import { causeOf } from '../model/error-words.ts';
 import type { Complaint } from '../model/complaint.ts';
 import type { Finding } from '../model/finding.ts';
 import type { Translated } from '../model/lang.ts';
@@ -9,6 +9,7 @@ import { startNeed } from '../model/start-needs.ts';
 import { askedAt, LOOPBACK } from '../timeline/client-errors.ts';
 import { CLUSTER_LOOKS } from './cluster-looks.ts';
 import { renderCommand, shellWord } from './commands.ts';
+import { CLIENTS, COMMON_LOOKS, FAILED, FILE, type Look } from './common-looks.ts';
 import type { RuleContext } from './context.ts';
 import { ETCD_LOOKS } from './etcd-looks.ts';
 import { inLang } from './lang.ts';
@@ -18,29 +19,12 @@ import { MEND_INSTALLER } from './node-steps.ts';
 import { programIn } from './programs.ts';
 import { MEND_START } from './start-steps.ts';
 
-/** What to look at first for a cause, whatever failed of it. `{asked}`: the server that was asked; `{file}`, `{folder}`: the file that the reason names, and its folder. */
-export interface Look {
-  /** the rules it is for; null: all */
-  readonly rules: readonly string[] | null;
-  /** null: whatever the cause, where its words speak of it */
-  readonly causes: readonly Cause[] | null;
-  /** null: whatever its words speak of */
-  readonly of: RegExp | null;
-  readonly step: Translated;
-  readonly command: string | null;
-}
-
 interface FirstStep extends Pick<Look, 'step' | 'command'> {
   readonly risk?: Finding['remediation'][number]['risk'];
   readonly riskNote?: Translated;
 }
 
-/** A file's whole path. */
-const FILE = /(?<![\w/:.])(\/[\w.@-]+(?:\/[\w.@-]+)+)/;
-
-/** Findings that tell of somebody who failed; those about a server that does not answer know themselves where to look. */
-const FAILED: ReadonlySet<string> = new Set(['backup-failed', 'restore-failed', 'tls-error']);
-/** Of them, programs that did not start or ended. */
+/** Findings that tell of programs that did not start or ended. */
 const ENDED: ReadonlySet<string> = new Set(['kubeadm-failed', 'restart-loop', 'control-plane-not-started', 'member-down', 'panic', 'apiserver-unavailable']);
 
 /** What they ask is a part of the control plane that they are, or make. */
@@ -49,262 +33,7 @@ const asksItself = ({ rule, summary }: Finding): boolean =>
 
 const HOLDS_PORT: PhraseText = '{holder} listens on port {port}';
 
-/** Programs of the control plane that need the API server to do their work. */
-const CLIENTS = ['leader-election-stuck', 'lease-lost'];
-
-const LOOKS: readonly Look[] = [
-  ...ETCD_LOOKS,
-  ...CLUSTER_LOOKS,
-  {
-    rules: ['webhook-failing'],
-    causes: null,
-    of: /\bconversion webhook\b/,
-    step: {
-      en: 'See which service converts that kind of object: it is named in its CustomResourceDefinition, not among the admission webhooks.',
-      zh: '查看由哪个 Service 转换该类对象：它写在 CustomResourceDefinition 中，而非准入 webhook 配置中。',
-    },
-    command: 'kubectl get crd -o custom-columns=NAME:.metadata.name,SERVICE:.spec.conversion.webhook.clientConfig.service.name',
-  },
-  {
-    rules: CLIENTS,
-    causes: ['auth'],
-    of: /system:anonymous|Unauthorized/,
-    step: {
-      en: 'See with which kubeconfig it is started: the API server did not learn from its certificate or token who it is.',
-      zh: '查看其启动时使用的 kubeconfig：API server 未能从其证书或令牌得知其身份。',
-    },
-    command: '{settings} | grep -i kubeconfig',
-  },
-  {
-    rules: CLIENTS,
-    causes: null,
-    of: /\bplndr-cp-lock\b(?!.*forbidden)/,
-    step: {
-      en: 'See whether the API server of that machine answers: kube-vip asks it for its lease before it raises the virtual address.',
-      zh: '查看该机器的 API server 是否应答：kube-vip 须先向它取得 Lease，才会启用 VIP。',
-    },
-    command: '{apiDirect}',
-  },
-  {
-    rules: CLIENTS,
-    causes: ['refused', 'no-route', 'unanswered', 'timeout', 'reset', 'closed', 'no-name'],
-    of: /:\/\/|\bdial (?:tcp|udp) [^\s/]/,
-    step: {
-      en: 'See from that machine whether the API server answers at the address that it asked: no lease is renewed without it.',
-      zh: '在该机器上查看所访问地址的 API server 是否应答：没有它便无法续约。',
-    },
-    command: '{shell}curl -vk --max-time 10 {asked}/readyz',
-  },
-  {
-    rules: [...FAILED, 'restart-loop'],
-    causes: ['refused'],
-    of: /:\/\/|\bdial (?:tcp|udp) [^\s/]/,
-    step: {
-      en: 'Nothing listened at that port when it asked: see whether something does now; else start the program that should.',
-      zh: '访问时该端口无人监听：查看现在是否有程序监听；若无，启动应在该处监听的程序。',
-    },
-    command: '{shell}curl -vk --max-time 10 {asked}',
-  },
-  {
-    rules: ['etcd-refused', 'apiserver-unavailable', 'member-down'],
-    causes: ['no-route'],
-    of: /:\/\/|\bdial (?:tcp|udp) [^\s/]/,
-    step: {
-      en: 'See whether that machine is up, then the route and any firewall on the way: nothing sent to it arrived.',
-      zh: '查看该机器是否已启动，再检查路由与途中的防火墙：发往它的数据均未到达。',
-    },
-    command: '{shell}curl -vk --max-time 10 {asked}',
-  },
-  {
-    rules: ['apiserver-unavailable'],
-    causes: ['refused'],
-    of: /\b(?:localhost|127\.0\.0\.1):(?:8080\/healthz|8443|16443)\b/,
-    step: {
-      en: 'See whether the API server runs on that machine: it was asked there, with nothing on the way.',
-      zh: '查看该机器上的 API server 是否在运行：请求直接发往本机，途中没有其他环节。',
-    },
-    command: '{controlState}',
-  },
-  {
-    rules: ['apiserver-unavailable'],
-    causes: ['api-overloaded'],
-    of: null,
-    step: {
-      en: 'See who sends it so many requests: a client that lists everything over and over is the usual cause.',
-      zh: '查看是谁发来如此多的请求：通常是某个客户端反复列出全部对象。',
-    },
-    command: "kubectl get --raw /metrics | grep -E '^apiserver_(flowcontrol_rejected_requests_total|current_inflight_requests)'",
-  },
-  {
-    rules: ['apiserver-unavailable', 'member-down'],
-    causes: ['no-name'],
-    of: null,
-    step: {
-      en: 'See whether the name is written rightly where it was asked for, as in the kubeconfig, and whether the DNS server there knows it.',
-      zh: '查看发起访问处（如 kubeconfig）的名称是否正确，以及该处的 DNS 服务器能否解析。',
-    },
-    command: '{shell}cat /etc/resolv.conf',
-  },
-  {
-    rules: ['node-not-ready'],
-    causes: null,
-    of: /\b(?:docker|containerd|crio|cri-dockerd)\.sock\b|\bPLEG is not healthy: pleg was\b/,
-    step: { en: 'See whether the container runtime runs: it did not answer.', zh: '查看容器运行时是否在运行：它没有应答。' },
-    command: '{runtimeState}',
-  },
-  {
-    rules: ['tls-error'],
-    causes: null,
-    of: /\bverify client's certificate\b(?!.*\bkey usage)|does not match any of DNSNames/,
-    step: {
-      en: 'It is the certificate of that client that was refused: see on its machine when it ends, which names it holds, and who signed it.',
-      zh: '被拒绝的是该客户端的证书：在其机器上查看到期时间、所含名称与签发机构。',
-    },
-    command: '{certList}',
-  },
-  {
-    rules: null,
-    causes: ['no-route', 'unanswered', 'timeout', 'reset', 'closed', 'no-name'],
-    of: /:\/\/|\bdial (?:tcp|udp) [^\s/]/,
-    step: {
-      en: 'See from that machine whether the server that it asked answers: its name, the route, a proxy or firewall on the way.',
-      zh: '在该机器上查看所访问的服务器是否应答：名称解析、路由，以及途中的代理或防火墙。',
-    },
-    command: '{shell}curl -vk --max-time 10 {asked}',
-  },
-  {
-    rules: null,
-    causes: ['auth', 'file'],
-    of: /\b(?:s3|bucket|blob|object storage|googleapi|(?<!service[- ])account|credentials?)\b/i,
-    step: {
-      en: 'See with which account or key it asks, and what that may do there: the storage was reached, and refused.',
-      zh: '查看其使用的账号或密钥及相应权限：已连通存储，但被拒绝。',
-    },
-    command: null,
-  },
-  {
-    rules: null,
-    causes: ['plain-text'],
-    of: /\bserver gave HTTP response\b|\bauthentication handshake failed: tls: first record\b/,
-    step: {
-      en: 'See whether that address and port are the right ones: what listens there speaks no TLS.',
-      zh: '查看该地址与端口是否正确：在该处监听的程序不使用 TLS。',
-    },
-    command: '{shell}ss -tlnp',
-  },
-  {
-    rules: null,
-    causes: ['no-client-certificate'],
-    of: null,
-    step: {
-      en: 'Ask again with a client certificate that the server’s authority signed; with etcdctl that is --cert and --key. The server itself needs no mending.',
-      zh: '携带由该服务端 CA 签发的客户端证书重新访问；etcdctl 对应 --cert 与 --key。服务端本身无需修复。',
-    },
-    command: '{memberHealth}',
-  },
-  {
-    rules: null,
-    causes: ['plain-text'],
-    of: /(?<!\bauthentication handshake failed: tls: )\bfirst record does not look like\b/,
-    step: {
-      en: 'See who connects with http://, or without TLS, where https:// is served: a client’s endpoints, a probe, or a peer’s URL.',
-      zh: '查看是谁以 http:// 或不带 TLS 的方式连接 https:// 端口：客户端的 endpoints、探针，或某成员的 peer URL。',
-    },
-    command: null,
-  },
-  {
-    rules: ['control-plane-not-started'],
-    causes: null,
-    of: /\bget sandbox image\b/,
-    step: {
-      en: 'See which pause image the machine has, and which one its container runtime asks for (sandbox_image): that setting is not kubeadm’s.',
-      zh: '查看该机器上已有哪个 pause 镜像，以及容器运行时要求的是哪个（sandbox_image）：该设置不受 kubeadm 控制。',
-    },
-    command: '{shell}crictl images; {shell}crictl info | grep -i sandbox',
-  },
-  {
-    rules: null,
-    causes: null,
-    of: /(?:\bis |\bLoaded: |^)masked\b/,
-    step: {
-      en: 'Find out who masked it, and why. If it is to run: systemctl unmask, then start it.',
-      zh: '查明是谁、为何屏蔽了它。若需运行：先 systemctl unmask，再启动。',
-    },
-    command: '{shell}systemctl list-unit-files --state=masked',
-  },
-  {
-    rules: null,
-    causes: ['not-yet-valid'],
-    of: null,
-    step: {
-      en: 'Compare the clock there with a right one: it is behind the time at which the certificate was made. No certificate needs renewing.',
-      zh: '将该处时钟与准确时钟比对：它落后于证书的签发时间。无需续期任何证书。',
-    },
-    command: '{clock}',
-  },
-  {
-    rules: null,
-    causes: ['usage'],
-    of: null,
-    step: {
-      en: 'See what the certificate may be used for: who connects with it needs “TLS Web Client Authentication”, who serves with it “TLS Web Server Authentication”; members of etcd do both.',
-      zh: '查看证书的用途：用于发起连接需有 “TLS Web Client Authentication”，用于提供服务需有 “TLS Web Server Authentication”；etcd 成员两者都需要。',
-    },
-    command: '{shell}openssl x509 -noout -text -in <CERT>',
-  },
-  {
-    rules: null,
-    causes: ['disk-full'],
-    of: null,
-    step: { en: 'See which disk is full, of bytes or of inodes.', zh: '查看哪个磁盘的空间或 inode 已用尽。' },
-    command: '{diskUsage}; {shell}df -i',
-  },
-  {
-    rules: null,
-    causes: ['disk', 'read-only'],
-    of: null,
-    step: { en: 'See what the kernel says of that disk.', zh: '查看内核关于该磁盘的日志。' },
-    command: '{kernelLog} | tail -n 200',
-  },
-  {
-    rules: null,
-    causes: ['program'],
-    of: /(?:ExecStart=|spawning )\//,
-    step: {
-      en: 'See whether the program is where its unit says, may be executed, and is built for this machine.',
-      zh: '查看该程序是否位于 unit 所写的位置、可执行，且适用于本机架构。',
-    },
-    command: '{shell}ls -lL {file}',
-  },
-  {
-    rules: null,
-    causes: ['contents'],
-    of: FILE,
-    step: { en: 'Read the file that it names, and compare it with one that works.', zh: '查看其所指的文件，并与正常的文件对比。' },
-    command: '{shell}cat -n {file}',
-  },
-  {
-    rules: null,
-    causes: ['module'],
-    of: /\bmodprobe\b/,
-    step: {
-      en: 'See whether the modules of the running kernel are installed: after an update they may be gone until the next boot.',
-      zh: '查看当前内核的模块是否已安装：内核更新后，重启前旧模块可能已被删除。',
-    },
-    command: '{shell}uname -r; {shell}ls /lib/modules',
-  },
-  {
-    rules: null,
-    causes: ['file'],
-    of: FILE,
-    step: {
-      en: 'See whether the file that it names is there, whose it and its folder are, and who may read and write there.',
-      zh: '查看其所指的文件是否存在、文件及其目录的属主是谁，以及谁可读写。',
-    },
-    // a file that could not be made is not there, its folder is
-    command: '{shell}ls -la {folder}',
-  },
-];
+const LOOKS: readonly Look[] = [...ETCD_LOOKS, ...CLUSTER_LOOKS, ...COMMON_LOOKS];
 
 /** The first step for what a line gives as the reason; null where none is better than those of the finding's rule. `isFound`: another line than its own gives it. */
 export function firstLook(reason: string, finding: Finding, context: RuleContext, isFound: boolean): Finding['remediation'][number] | null {

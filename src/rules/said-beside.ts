@@ -3,7 +3,7 @@ import { causeOf, isOfAnyRequest, isTls, knownError, specificityOf, type Cause }
 import type { Finding } from '../model/finding.ts';
 import type { Lang } from '../model/lang.ts';
 import { messageOf, tellerOf } from '../model/line-message.ts';
-import { meaningOf } from '../model/meanings.ts';
+import { meaningOf, meaningOfError } from '../model/meanings.ts';
 import { INSTALLER_GAVE_UP, STEP_FAILED } from '../model/meanings/operators.ts';
 import { FAILS, SILENCE } from '../model/meanings/words.ts';
 import { wordsIn } from '../model/phrases.ts';
@@ -53,9 +53,11 @@ function isMendable(line: string): boolean {
   return knownError(text) !== null && !isOfAnyRequest(text) && startNeeds.holds(cause) && !NO_REASON.has(cause);
 }
 
-/** A member that is only slow is not missed for that; whoever misses one is slow. */
-const isEtcdsOwnReason = (line: string): boolean =>
-  isOwnOfEtcd(line) && causeOf(messageOf(line)) === null && meaningOf(messageOf(line), '')?.tells.startsWith('slow-') !== true;
+/** What keeps an etcd from working, or damaged its data. That it is slow, or of another version than its peers, takes no member down. */
+function isEtcdsOwnReason(line: string): boolean {
+  const text = messageOf(line);
+  return isOwnOfEtcd(line) && causeOf(text) === null && (meaningOfError(text) !== null || meaningOf(text, '')?.tells.endsWith('-corruption') === true);
+}
 
 /** An installer's last line tells which of its steps failed. */
 const isClosing = (line: string): boolean => INSTALLER_GAVE_UP.test(line) || STEP_FAILED.test(line) || /^\s*FATA(?:\[\d+\]|L) /.test(line);

@@ -48,7 +48,15 @@ export function nowWords(now: Now, findings: readonly Finding[], isSure: (findin
       besides.filter((one) => !surely.some(({ title }) => title === one.title)),
     ),
   ];
-  return first === undefined ? sinceThen(broke, findings, end) : joined(first, ...others);
+  return joined(first ?? sinceThen(broke, findings, end), ...others, ...(broke === undefined || isKnown ? [] : wellBeside(now)));
+}
+
+/** How far a trouble reaches: what commands beside it show to be well, whenever they were given. */
+function wellBeside({ well = [] }: Now): readonly Phrase[] {
+  const [first, ...more] = well.slice(0, MOST_NAMED).map(({ says }) => says);
+  return first === undefined
+    ? []
+    : [phrase('shown beside it: {what}', { what: more.reduce((before, next) => phrase('{before}, {next}', { before, next }), first) })];
 }
 
 /** Rules whose findings end when a line shows that the trouble is over; others end with the last line that shows it. */

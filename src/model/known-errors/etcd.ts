@@ -147,10 +147,10 @@ export const OF_ETCD: readonly Known[] = [
     phrase('its discovery token is used up: a token serves for the first start of one cluster only'),
     'setting',
   ],
-  [
+  telling('member-down', [
     /cluster cannot be downgraded|v3demo cannot be disabled once|invalid downgrade; server version/,
     phrase('it is older than the etcd that wrote its data, and etcd does not start with a newer version’s data'),
-  ],
+  ]),
   telling('member-down', [
     /incompatible with current running cluster/,
     phrase('its version is too far from the cluster’s: etcd is upgraded one minor version at a time'),

@@ -79,6 +79,7 @@ export const systemMessages: readonly KnownSentence[] = [
   ...startErrorMessages,
   ...joiningMessages,
   ...kubeadmMessages,
+  ...taskDoneMessages,
   ...webhookMessages,
   ...openshiftMessages,
   ...podEventMessages,

@@ -1,3 +1,4 @@
+import { isPodLog } from '../../model/bundle.ts';
 import type { Derived } from '../../model/derived.ts';
 import { errorWords } from '../../model/error-words.ts';
 import type { Citation } from '../../model/evidence.ts';
@@ -107,7 +108,7 @@ export function* failedHandshakes(
     if (group.remote !== remote) group.remote = null;
     if (host !== null && other === group.other) group.remotes.add((peers ? context.memberByText(host)?.name : undefined) ?? host);
     // the log of any pod ends when that is replaced
-    const isOfPod = fact.component === 'other' && context.source(fact.source)?.container != null;
+    const isOfPod = isPodLog(context.source(fact.source));
     group.lastWord ||=
       other === 'server' && staysOpen(context, fact, fact.when) && !(isOfPod && (context.collectedAt ?? 0) - (fact.when ?? Infinity) > ONE_TASK);
     group.dialled &&= other === 'server';

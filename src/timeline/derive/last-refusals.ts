@@ -1,3 +1,4 @@
+import { isPodLog } from '../../model/bundle.ts';
 import type { Derived } from '../../model/derived.ts';
 import { causeOf } from '../../model/error-words.ts';
 import type { FactType } from '../../model/fact.ts';
@@ -147,7 +148,7 @@ function stoppedBefore(context: DerivationContext, { address, how, last }: Asked
 /** True when nobody has complained for long, and a list shows the API server running: a pod that got through writes no line about it. */
 function isLongPast({ to, last }: Told & Asked, context: DerivationContext): boolean {
   // a pod's log without times begins with the pod
-  const isOfPod = last.component === 'other' && context.source(last.source)?.container != null;
+  const isOfPod = isPodLog(context.source(last.source));
   return (
     (to === null ? isOfPod : context.sources.some((source) => source.to !== null && source.to - to > ONE_TASK)) &&
     [...context.facts(['container.listed'])].some(({ data }) => data.container === 'kube-apiserver' && data.state === 'running' && (data.age ?? 0) > ONE_TASK)
