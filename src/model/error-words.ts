@@ -29,6 +29,9 @@ const WORDS = /(?:\b[a-z]{2,}\b[ ,:]*){4}/;
 const FEW_WORDS = /(?:(?<!\S)[A-Za-z]{2,}[ ,:].*?){3}/;
 const PRINTED = /[{}=<>|&]|0x[\da-f]{4}/i;
 
+/** The last links of a chain, where they are a few words: `: invalid argument: unknown`. */
+const PLAIN_END = /: [a-z]+(?: [a-z]+){1,6}(?:: [a-z]+)?$/;
+
 /** What a server answered, where that is more than a word. */
 const GRPC = /rpc error: code = \w+ desc = (\S+ .+)/;
 
@@ -46,9 +49,11 @@ export function errorWords(error: Words): Phrase {
   const answered = GRPC.exec(error)?.[1];
   if (answered !== undefined) return errorWords(answered);
   if (ANNOUNCES.test(error)) return errorWords(error.replace(ANNOUNCES, ''));
-  const last = error.split(': ').at(-1)?.trim() ?? '';
-  // `not found` alone does not say what
-  const text = [error.trim(), ...(WORDS.test(`${last} `) ? [last] : [])].find(isProse) ?? sentenceIn(error) ?? [last].find(isProse) ?? innermost(error);
+  const links = error.trim().split(': ');
+  const last = links.at(-1)?.trim() ?? '';
+  // as much of its end as is quoted; `not found` alone does not say what
+  const ends = links.map((_, from) => links.slice(from).join(': ')).filter((end, from) => from === 0 || WORDS.test(`${end} `));
+  const text = ends.find(isProse) ?? sentenceIn(error) ?? [last].find(isProse) ?? innermost(error);
   return text === undefined ? phrase('an error that inquest has no words for (see the evidence)') : phrase('“{text}”', { text: text.replace(/\.$/, '') });
 }
 
@@ -149,7 +154,7 @@ export const isTls = (cause: Cause | null): cause is TlsCause => cause === 'tls'
 
 /**
  * A sentence with names in it: with the files' own names instead of their paths, and as long as a cause with its cure. Where it is longer, or ends in printed
- * values, the words before.
+ * values, the words before, and the reason behind them.
  */
 function sentenceIn(error: string): string | undefined {
   const text = error
@@ -159,8 +164,9 @@ function sentenceIn(error: string): string | undefined {
   const printed = text.search(PRINTED);
   const end = printed === -1 ? text.length : printed;
   if (end === text.length && end <= SENTENCE) return FEW_WORDS.test(`${text} `) ? text : undefined;
-  const words = text.slice(0, text.lastIndexOf(' ', Math.min(end, SENTENCE - 1)) + 1).replace(/[\s,:;([]+$/, '');
-  return WORDS.test(words) ? `${words}…` : undefined;
+  const reason = PLAIN_END.exec(text)?.[0] ?? '';
+  const words = text.slice(0, text.lastIndexOf(' ', Math.min(end, SENTENCE - 1 - reason.length)) + 1).replace(/[\s,:;([]+$/, '');
+  return WORDS.test(words) ? `${words}…${reason}` : undefined;
 }
 
 /** Programs quote the errors of those that they ran: the last quotation that is a sentence. */

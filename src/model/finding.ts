@@ -44,6 +44,8 @@ export interface Finding {
   readonly causes: readonly CauseLink[];
   /** where the problem came again and again: each time, in order; `start` is then that of the first and `end` that of the last */
   readonly occurrences?: readonly Occurrence[];
+  /** one of its first lines, or its reason, is an error that says what is wrong, and not only how a request fared */
+  readonly namesError?: true;
 }
 
 /** One of the times at which a problem was there, and a line that shows it. */

@@ -5,6 +5,8 @@ import { cut } from './text.ts';
 const PADDING = /(?<=\b[\da-f]{8})(?:[\da-f]{24,}|(?:-[\da-f]{4}){3}-[\da-f]{12})\b|(?<=:\/\/[^\s"?]{1,200}\?)[^\s"\\]{12,}|rpc error: code = \w+ desc =(?= )/g;
 /** The last link of a chain of errors, in words; a word or two may follow it, such as runc's `unknown`. */
 const LAST_CLAUSE = /(?<=: )(?:(?!: )[^{}]){12,}(?:: [^:{}]{1,20})?$/;
+/** Words without printed values; that a command failed, its beginning says already. */
+const TELLS = /^(?!.*\bexit status\b)(?=.*\b[a-z]+ [a-z]+\b)[^"=]+$/;
 /** The share of the room that the beginning keeps: it says what was being done. */
 const HEAD = 0.35;
 /** Characters before an error that say what it is about. */
@@ -22,7 +24,15 @@ export function gist(message: string, room: number, decisive: RegExp | null = nu
   const at = errorAt(text) ?? decisive?.exec(text)?.index ?? LAST_CLAUSE.exec(text)?.index ?? 0;
   const head = text.slice(0, Math.max(0, text.lastIndexOf(' ', room * HEAD)));
   const from = wordFrom(text, Math.min(at - BEFORE, text.length - (room - head.length - ' … '.length)));
-  return cut(from <= head.length + 1 ? text : `${head} … ${text.slice(from)}`.trimStart().replace(/…(?: …)+/g, '…'), room);
+  if (from <= head.length + 1) return withItsEnd(text, room);
+  return cut(`${head} … ${text.slice(from)}`.trimStart().replace(/…(?: …)+/g, '…'), room);
+}
+
+/** A text that says first what is decisive, with its last clause too, where that is short and in words. */
+function withItsEnd(text: string, room: number): string {
+  const last = text.length > room ? LAST_CLAUSE.exec(text)?.[0] : undefined;
+  if (last === undefined || last.length > room * HEAD || !TELLS.test(last)) return cut(text, room);
+  return `${text.slice(0, Math.max(0, text.lastIndexOf(' ', room - last.length - ' … '.length)))} … ${last}`;
 }
 
 /** Where the next word begins, or the next part of a path, unless that is far. */

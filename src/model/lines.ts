@@ -31,3 +31,6 @@ export function* linesOf(bytes: Buffer, line = 1): Generator<LineBytes> {
     start = next;
   }
 }
+
+/** Lines that stand on one screen: whoever pasted them together asks about all. */
+export const SCREEN = 25;

@@ -24,8 +24,19 @@ export const REGISTRY = /https?:\/\/(?!localhost\b|127\.)[\w.:-]+\/v2\/(?:\\*"?:
 export const IGNITION = /:22623\b/;
 export const BOOTSTRAP = /\bBootstrap failed to complete\b|\bwaiting for (?:the )?Kubernetes API\b|\bgather ClusterOperator status\b/;
 
+/** How the operators of authentication and of the console test the way to them from outside. */
+export const OWN_ROUTE = /\b(?:OAuthServerRoute\w+|RouteHealth\w+|RouteStatusDegraded)\b/;
+
 /** The first that fits counts. */
 export const READINGS: readonly Reading[] = [
+  {
+    causes: [null, 'closed', 'reset', 'refused', 'timeout', 'unanswered', 'no-route', 'no-name', 'unavailable', 'cancelled'],
+    of: OWN_ROUTE,
+    means: {
+      en: 'The operator asks its own route, and gets no answer: as a rule the routers (ingress), or the balancer and the DNS name *.apps before them, are at fault.',
+      zh: '该 Operator 访问自己的 Route 而未获应答：问题通常出在 router（ingress），或其前面的负载均衡与 *.apps 域名解析。',
+    },
+  },
   {
     causes: ['plain-text'],
     of: REGISTRY,

@@ -4,7 +4,7 @@ import type { Translated } from './lang.ts';
 import { messageOf } from './line-message.ts';
 import type { PhraseText } from './phrases.ts';
 import type { EvidenceReader } from './ports.ts';
-import { READINGS } from './reading-table.ts';
+import { OWN_ROUTE, READINGS } from './reading-table.ts';
 import { joinedAt } from './records.ts';
 
 /** Rules that tell how somebody fared who asked, or why a program gave up. The others know more than an error does. */
@@ -43,10 +43,10 @@ const READ = 3;
 
 /** What the most telling error in the first lines of a finding means; null when that is no more than the error says, or its cause is known. */
 export function readingOf({ rule, severity, causes: known, evidence }: Finding, reader: Pick<EvidenceReader, 'text' | 'asRead'>): Translated | null {
-  if (!OF_ASKING.has(rule) || severity === 'info' || known.length > 0) return null;
+  if (!(OF_ASKING.has(rule) || rule === 'operator-degraded') || severity === 'info' || known.length > 0) return null;
   const lines = evidence.slice(0, READ).map(({ ref, text, why }) => ({ line: joinedAt(ref, reader) ?? text ?? reader.text(ref) ?? '', why }));
   const [best] = lines.toSorted((a, b) => specificityOf(messageOf(a.line)) - specificityOf(messageOf(b.line)));
-  if (best === undefined) return null;
+  if (best === undefined || (rule === 'operator-degraded' && !OWN_ROUTE.test(best.line))) return null;
   const say = typeof best.why === 'string' ? '' : best.why.say;
   // one line may list how each of several servers failed
   const isOfAnother = say === 'no answer from {address}' && causeOf(messageOf(best.line)) === 'refused';

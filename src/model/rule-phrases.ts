@@ -143,4 +143,13 @@ export const RULE_PHRASES = {
     'etcdctl 访问的端口 {port} 属于 API server；etcd 的客户端端口是 2379。',
   'Ask again at the port of etcd.': '改用 etcd 的端口重新访问。',
   'etcd meets an error that keeps it from working': 'etcd 遇到使其无法工作的错误',
+  'The defragmentation shown does not end the alarm: that takes “alarm disarm”, once the database is below its quota.':
+    '所示的碎片整理不会解除告警：须在数据库低于配额后执行 “alarm disarm”。',
+  'See how large the databases are now. If they have not shrunk, compact first: a defragmentation gives back only what that has freed.':
+    '查看各数据库当前的大小。若未缩小，先执行 compact：碎片整理只能回收 compact 释放的空间。',
+  'kubeadm lists and renews admin.conf, but not the copy of it that kubectl reads (~/.kube/config).':
+    'kubeadm 列出并续期的是 admin.conf，不包括 kubectl 所读取的副本（~/.kube/config）。',
+  'Ask with admin.conf itself. If that is answered, copy it over ~/.kube/config.': '直接使用 admin.conf 访问。若能成功，将其复制为 ~/.kube/config。',
+  'The machine has little memory for a control plane: {left} of {total} are available.': '该机器的内存对控制面而言偏少：共 {total}，可用 {left}。',
+  'See whether the kernel has killed something for memory.': '查看内核是否因内存不足终止过进程。',
 } as const;

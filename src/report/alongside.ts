@@ -1,10 +1,9 @@
 import { causeOf, isOfAnyRequest } from '../model/error-words.ts';
+import { SCREEN } from '../model/lines.ts';
 import { SILENCE } from '../model/meanings/words.ts';
 import { layerOf } from '../timeline/layers.ts';
 import type { Report, ReportComplaint, ReportEvidence, ReportFinding } from './types.ts';
 
-/** Lines that stand on one screen. */
-const SCREEN = 25;
 /** More would be a list, and that stands below. */
 const MOST = 2;
 

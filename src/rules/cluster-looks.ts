@@ -310,7 +310,7 @@ export const CLUSTER_LOOKS: readonly Look[] = [
       en: 'Log in to that machine by hand, with the user and key that the installer is given.',
       zh: '使用安装程序所用的用户与密钥，手动登录该机器。',
     },
-    null,
+    'ssh -v <USER>@<HOST> true',
   ),
   byWords(
     ['control-plane-not-started', 'restart-loop'],

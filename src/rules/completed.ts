@@ -1,4 +1,4 @@
-import { causeOf, knownError, specificityOf, type Cause } from '../model/error-words.ts';
+import { causeOf, isOfAnyRequest, knownError, specificityOf, type Cause } from '../model/error-words.ts';
 import type { Finding } from '../model/finding.ts';
 import { gist } from '../model/gist.ts';
 import { messageOf } from '../model/line-message.ts';
@@ -77,6 +77,7 @@ export function completed(finding: Finding, others: Others, context: RuleContext
     severity: finding.severity === 'info' ? 'warning' : finding.severity,
     summary,
     evidence,
+    ...([...cited, beside?.text ?? ''].some(saysWhat) ? { namesError: true } : {}),
     // it takes the place of a later step that asks for the same, but not of the proof at the end
     remediation:
       look === null || (look.command !== null && steps[0]?.command === look.command) || steps.some(({ step }) => step === look.step)
@@ -90,6 +91,12 @@ export function completed(finding: Finding, others: Others, context: RuleContext
 function stateOf({ evidence: [first] }: Finding): string | undefined {
   const state = typeof first?.why === 'object' ? first.why.with['state'] : undefined;
   return typeof state === 'string' ? state : undefined;
+}
+
+/** That a program ended, or had lost its lease, does not say what is wrong. */
+function saysWhat(line: string): boolean {
+  const text = messageOf(line);
+  return knownError(text) !== null && !isOfAnyRequest(text) && !isSymptom(line);
 }
 
 const quoted = (line: string): string => gist(printable(quotable(messageOf(line))), QUOTED);

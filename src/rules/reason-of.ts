@@ -148,7 +148,7 @@ function ofKubelet({ start }: Finding, complaints: readonly Complaint[], reader:
 }
 
 /** What every kubelet says until there is an API server and a network plugin, and to a runtime that does not tell its cgroup driver. */
-const NO_SERVER_YET = /\bRuntimeConfig from runtime service\b|\bnodes? \S+ not found|\bnetwork (?:plugin is )?not ready\b/i;
+const NO_SERVER_YET = /\bRuntimeConfig from runtime service\b|\bFailed to (?:list|watch)\b|\bnodes? \S+ not found|\bnetwork (?:plugin is )?not ready\b/i;
 
 function beside({ rule, evidence: [first], summary }: Finding, topic: RegExp | null, cited: readonly string[], reader: EvidenceReader): readonly Reason[] {
   if (first === undefined) return [];

@@ -3,6 +3,7 @@ import { causeOf, isOfAnyRequest, isTls, knownError, specificityOf, type Cause }
 import type { Finding } from '../model/finding.ts';
 import type { Lang } from '../model/lang.ts';
 import { messageOf, tellerOf } from '../model/line-message.ts';
+import { SCREEN } from '../model/lines.ts';
 import { meaningOf, meaningOfError } from '../model/meanings.ts';
 import { INSTALLER_GAVE_UP, STEP_FAILED } from '../model/meanings/operators.ts';
 import { FAILS, SILENCE } from '../model/meanings/words.ts';
@@ -14,9 +15,6 @@ import { startNeeds } from '../model/start-needs.ts';
 import { saysSame } from './complaint-lines.ts';
 import { programIn } from './programs.ts';
 import { isEnd, isOfManager, isOwnOfEtcd, isSymptom, LAST_WORDS, WAITED_IN_VAIN, type Reason } from './reason-of.ts';
-
-/** Lines around a finding's first in which an error is looked for: about a screen. */
-const SCREEN = 25;
 
 /** They tell that something does not run or answer, and ask for a why. */
 const ASK_WHY: ReadonlySet<string> = new Set([
@@ -36,13 +34,16 @@ const BY_HAND = /[$#] (?:sudo )?(?:\S*\/)?(?:etcd|kubelet|kube-[a-z-]+)(?: |$)/;
 /** What a kubelet says whatever is wrong with the network plugin. */
 const NO_NETWORK = /\bnetwork plugin is not ready\b|\bno valid networks found\b/;
 
+/** A warning, a command line, and what a shell's tool says to whoever looks around. */
+const OF_OTHERS = /\bWARNING\b|^\s*Process: |^(?:cat|cp|grep|ls): /;
+
 function saysNoWhy(line: string): boolean {
   const text = messageOf(line);
   return isOfManager(line) || NO_NETWORK.test(text) || (isSymptom(line) && knownError(text) === null) || (SILENCE.has(causeOf(text)) && isOfAnyRequest(text));
 }
 
 /** They follow from what does not run, or are about somebody else. */
-const NO_REASON: ReadonlySet<Cause | null> = new Set<Cause | null>(['members', 'certificate', ...WAITED_IN_VAIN]);
+const NO_REASON: ReadonlySet<Cause | null> = new Set<Cause | null>(['members', 'certificate', 'larger-machine', ...WAITED_IN_VAIN]);
 
 /** An error that names what has to be mended; how a request fared is no such thing. */
 function isMendable(line: string): boolean {
@@ -63,13 +64,13 @@ function isEtcdsOwnReason(line: string): boolean {
 const isClosing = (line: string): boolean => INSTALLER_GAVE_UP.test(line) || STEP_FAILED.test(line) || /^\s*FATA(?:\[\d+\]|L) /.test(line);
 
 const COMPLAINS = new RegExp(`${FAILS}|\\brefused\\b`, 'i');
-/** Lines above an installer's last that are about the same step. */
+/** Lines above an installer's last that are about the same step; as many between them may be empty, or not kept. */
 const STEP = 2;
 
 /** The nearest line above a closing one that tells of a failure. */
-const aboveClosing = (lines: readonly Reason[], offset: number): Reason | undefined =>
+const aboveClosing = (lines: readonly Reason[], { offset, line }: Reason['ref']): Reason | undefined =>
   lines
-    .filter(({ ref }) => ref.offset < offset)
+    .filter(({ ref }) => ref.offset < offset && (line ?? 0) - (ref.line ?? 0) <= 2 * STEP)
     .slice(-STEP)
     .findLast(({ text }) => COMPLAINS.test(text) && !isClosing(text));
 
@@ -109,10 +110,7 @@ export function saidBeside(finding: Finding, cited: readonly string[], harmless:
     const ref = { entry: first.ref.entry, line, offset, length };
     const text = recordAt(ref, reader) ?? own;
     const isOther =
-      (gaveUp ? text !== cited[0] : !cited.includes(text)) &&
-      !isOfManager(text) &&
-      !/\bWARNING\b|^\s*Process: /.test(text) &&
-      !harmless.some((one) => saysSame(one, text));
+      (gaveUp ? text !== cited[0] : !cited.includes(text)) && !isOfManager(text) && !OF_OTHERS.test(text) && !harmless.some((one) => saysSame(one, text));
     return isOther ? [{ ref, text, isSure: false }] : [];
   });
   const printed = EXITED.test(cited[0] ?? '') ? lastOfStderr(screen, first.ref) : undefined;
@@ -126,7 +124,7 @@ export function saidBeside(finding: Finding, cited: readonly string[], harmless:
   };
   if (best !== undefined) return knownError(messageOf(best.text)) === null ? null : untold(best);
   // an installer's error may be any, and stands right above its last line
-  const next = gaveUp ? aboveClosing(lines, first.ref.offset) : undefined;
+  const next = gaveUp ? aboveClosing(lines, first.ref) : undefined;
   if (next !== undefined) return next;
   const program = isEnd(rule) && cited.every(isOfManager) ? programIn(messageOf(cited[0] ?? ''), 'other')?.replace('.service', '') : undefined;
   const own = program === undefined ? undefined : lines.findLast(({ text }) => isLastWordOf(program, text));

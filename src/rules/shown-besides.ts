@@ -2,6 +2,7 @@ import { causeOf, isTls } from '../model/error-words.ts';
 import type { Finding } from '../model/finding.ts';
 import { messageOf } from '../model/line-message.ts';
 import { phrase, wordsIn, type Phrase } from '../model/phrases.ts';
+import { formatBytes } from '../model/text.ts';
 import { AT_ONCE, RESTART } from '../timeline/limits.ts';
 import { renderCommand } from './commands.ts';
 import type { RuleContext, RuleFact } from './context.ts';
@@ -18,6 +19,19 @@ interface Clue {
 
 const isAbove = ({ evidence: [one] }: RuleFact, { evidence: [other] }: Finding): boolean =>
   one !== undefined && one.ref.entry === other?.ref.entry && one.ref.offset < other.ref.offset;
+
+/** What a machine without memory shows. */
+const STARVES: ReadonlySet<string> = new Set([
+  'apiserver-unavailable',
+  'control-plane-not-started',
+  'kubeadm-failed',
+  'lease-lost',
+  'restart-loop',
+  'slow-apply',
+]);
+
+/** kubeadm asks for 1700 MiB, and the kubelet evicts pods when less than 100 MiB are available. */
+const isShort = ({ availableBytes, totalBytes }: RuleFact['data']): boolean => Number(totalBytes) < 1700 * 2 ** 20 || Number(availableBytes) < 100 * 2 ** 20;
 
 const CLUES: readonly Clue[] = [
   {
@@ -66,6 +80,35 @@ const CLUES: readonly Clue[] = [
     says: phrase('That is the probe behind “kubectl get cs” alone: the API server lists nodes, so it does reach etcd.'),
     step: phrase('Ask etcd itself, with its certificates, before anything is changed on it.'),
     command: '{memberHealth}',
+  },
+  {
+    find: ({ rule, end }, _cited, context) =>
+      rule === 'nospace-alarm' && end === null ? context.facts('etcdctl.done').findLast(({ data }) => data['command'] === 'defrag') : undefined,
+    says: phrase('The defragmentation shown does not end the alarm: that takes “alarm disarm”, once the database is below its quota.'),
+    step: phrase('See how large the databases are now. If they have not shrunk, compact first: a defragmentation gives back only what that has freed.'),
+    command: '{memberStatus}',
+  },
+  {
+    find: (finding, [line = ''], context) =>
+      finding.rule === 'access-refused' && line.includes('You must be logged in')
+        ? context.facts('certificate.listed').findLast((fact) => fact.data['name'] === 'admin.conf' && isAbove(fact, finding))
+        : undefined,
+    says: phrase('kubeadm lists and renews admin.conf, but not the copy of it that kubectl reads (~/.kube/config).'),
+    step: phrase('Ask with admin.conf itself. If that is answered, copy it over ~/.kube/config.'),
+    command: '{shell}kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes',
+  },
+  {
+    find: (finding, _cited, context) =>
+      STARVES.has(finding.rule) && finding.namesError !== true
+        ? context.facts('memory.usage').findLast((fact) => isShort(fact.data) && fact.evidence[0]?.ref.entry === finding.evidence[0]?.ref.entry)
+        : undefined,
+    says: ({ availableBytes, totalBytes }) =>
+      phrase('The machine has little memory for a control plane: {left} of {total} are available.', {
+        left: formatBytes(Number(availableBytes)),
+        total: formatBytes(Number(totalBytes)),
+      }),
+    step: phrase('See whether the kernel has killed something for memory.'),
+    command: "{kernelLog} | grep -iE 'out of memory|oom'",
   },
 ];
 

@@ -49,6 +49,9 @@ export function layerOf(rule: string): number {
   return layer < 0 ? LAYERS.length : layer;
 }
 
+/** That a process ended still asks for a why; what lies below that is one. */
+export const isDeep = ({ rule }: { readonly rule: string }): boolean => layerOf(rule) < layerOf('restart-loop');
+
 /** Programs that need the API server, and that no server needs. */
 const NEEDS_API = /\bkube-(?:controller-manager|scheduler|proxy)\b/;
 

@@ -1,7 +1,7 @@
 import type { Complaint } from '../model/complaint.ts';
 import type { Finding, Remediation } from '../model/finding.ts';
 import type { Lang } from '../model/lang.ts';
-import { isDeep } from './story.ts';
+import { isDeep } from './layers.ts';
 
 type Mended = Pick<Finding, 'remediation' | 'nodes'>;
 type Suspect = Mended & Pick<Finding, 'rule' | 'severity'>;

@@ -40,7 +40,12 @@ export function nowWords(now: Now, findings: readonly Finding[], isSure: (findin
     ...(isOpen ? [isSure(broke) ? phrase('still so') : phrase('not known to be over')] : []),
     ...overSince(broke, findings, now.since),
     ...(broke === undefined && now.finished !== undefined ? [FINISHED[now.finished.what]] : []),
-    ...(isKnown ? ofEtcd(now) : []),
+    ...(isKnown
+      ? ofEtcd(
+          now,
+          findings.some(({ rule, certainty, end }) => rule === 'quorum-lost' && certainty === 'proved' && end === null),
+        )
+      : []),
     ...(broke === undefined ? (now.well ?? []).map(({ says }) => says) : []),
     ...named(isOpen ? 'also still so: {what}' : 'still so: {what}', surely),
     ...named(
@@ -88,7 +93,8 @@ function sinceThen(broke: Finding | undefined, findings: readonly Finding[], end
   return quiet === null ? NOTHING_KNOWN : phrase('not known to be over: the evidence ends with it');
 }
 
-function ofEtcd(now: Now): readonly Phrase[] {
+/** `isLost`: a finding says that the quorum is. */
+function ofEtcd(now: Now, isLost: boolean): readonly Phrase[] {
   const { members, others } = now;
   const inState = (...states: readonly MemberNow['state'][]): readonly string[] =>
     members.flatMap(({ member, state }) => (states.includes(state) ? [member] : []));
@@ -108,7 +114,7 @@ function ofEtcd(now: Now): readonly Phrase[] {
   if (now.several === true) return [phrase('several members say that they lead')];
   // who is followed is there
   const unheard = unknown.filter((member) => member !== now.leader);
-  const [first, ...rest] = [...how, ...ofQuorum(counted, now), ...whoLeads(now)];
+  const [first, ...rest] = [...how, ...(isLost && !now.leaderless ? [phrase('too few for a quorum')] : ofQuorum(counted, now)), ...whoLeads(now)];
   return [
     ...(first === undefined ? [] : [rest.reduce((before, next) => phrase('{before}, {next}', { before, next }), first)]),
     ...(unheard.length === 0 || unknown.length === members.length ? [] : [phrase('of {members} nothing is known', { members: unheard })]),

@@ -1,7 +1,8 @@
 import { SEVERITIES } from '../model/finding.ts';
 import type { Finding } from '../model/finding.ts';
-import { isNeedless, layerOf, liesBeneath } from './layers.ts';
+import { isDeep, isNeedless, layerOf, liesBeneath } from './layers.ts';
 import { ONE_TASK, RESTART, TOLD_BY_ALL } from './limits.ts';
+import { mostTelling } from './most-telling.ts';
 
 /** What people noticed, and what caused it. */
 export interface Story {
@@ -105,10 +106,11 @@ export function storyOf(findings: readonly Finding[]): Story | null {
   const effect = lastEffect(first, grave);
   // what is as grave goes before somebody's word of what rests on it
   const below = effect.certainty === 'proved' || effect.causes.length > 0 ? null : beneath(effect, findings);
-  const broke =
+  const lowest =
     below?.severity === effect.severity && (below.certainty === 'proved' || vagueness(below) <= vagueness(effect) || isTurnedAway(effect, below))
       ? below
       : effect;
+  const broke = mostTelling(lowest, grave);
   const chain = chainTo(broke, findings);
   const [root] = chain;
   if (root === undefined || root === broke) return { broke, root: null, chain: [broke], also: [], alike: [], beneath: beneath(broke, findings) };
@@ -129,9 +131,6 @@ const isTurnedAway = (effect: Finding, below: Finding): boolean =>
 
 /** What is wrong until somebody mends it, though nobody says so again. */
 export const SETTINGS: ReadonlySet<string> = new Set(['ca-mismatch', 'cert-expired', 'cluster-id-mismatch', 'tls-error']);
-
-/** That a process ended still asks for a why; what lies below that is one. */
-export const isDeep = ({ rule }: Pick<Finding, 'rule'>): boolean => layerOf(rule) < layerOf('restart-loop');
 
 /** Clients are refused because nobody leads; but nobody leads because peers are not reached. */
 const isMissedPeer = ({ rule, evidence }: Finding, broke: Finding): boolean =>

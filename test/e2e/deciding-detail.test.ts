@@ -87,8 +87,8 @@ it('times of which nothing tells the zone are marked as such for programs', asyn
 it('a firewall that stops another machine of the network at the API server’s port is no all-clear; one that stops a stranger is no matter', async () => {
   const from = (source: string): string =>
     `[ 5412.113402] [UFW BLOCK] IN=eth1 OUT= MAC=52:54:00:12:01:04 SRC=${source} DST=10.4.0.1 LEN=60 PROTO=TCP SPT=40112 DPT=6443 SYN`;
-  expect((await reportOn({ 'paste.txt': [from('10.4.0.7')] })).complaints).toMatchObject([
-    { standing: 'open', means: expect.stringContaining('firewall') as string },
+  expect((await reportOn({ 'paste.txt': [from('10.4.0.7')] })).findings).toMatchObject([
+    { severity: 'warning', summary: expect.stringContaining('the firewall stops') as string },
   ]);
   expect((await reportOn({ 'paste.txt': [from('203.0.113.7')] })).complaints).toEqual([]);
 });

@@ -65,10 +65,7 @@ describe('what stands beside the output of a command', () => {
 });
 
 describe('a line by which a program says that something of the control plane is wrong', () => {
-  it.each([
-    ['\t* 10.44.0.7: service "etcd" not in expected state "Running": current state [Preparing] Running pre state'],
-    ['Request log error: an error on the server ("unknown") has prevented the request from succeeding (get pods till-barn-1)'],
-  ])('%s', async (line) => {
+  it.each([['Request log error: an error on the server ("unknown") has prevented the request from succeeding (get pods till-barn-1)']])('%s', async (line) => {
     const { verdict, complaints } = await told(`${line}\n`);
     expect(verdict.step).toBe('complaints');
     expect(complaints).toMatchObject([{ standing: 'open', example: { line: line.split('\n').length } }]);

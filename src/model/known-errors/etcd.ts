@@ -30,7 +30,7 @@ export const OF_ETCD: readonly Known[] = [
   [/corrupt cluster|\bCORRUPT\b/, phrase('etcd found its data damaged'), 'corrupt'],
   [/required revision has been compacted/, phrase('the revision asked for had been compacted'), 'compacted'],
   [/required revision is a future revision/, phrase('etcd had not come as far as the revision asked for'), 'compacted'],
-  telling('stale-watch-cache', [/Cache consistency check failed/, phrase('its copy is not what etcd holds')]),
+  [/Cache consistency check failed/, phrase('its copy is not what etcd holds')],
   [/Too large resource version/, phrase('what was asked for is newer than what is there')],
   [/learner member which is in sync with leader|learner is not ready/, phrase('the learner had not caught up with the leader'), 'members'],
   [/not enough started members/, phrase('not enough members were started'), 'members'],

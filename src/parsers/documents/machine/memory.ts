@@ -4,7 +4,7 @@ import { emitterFor, firstLines } from '../emitter.ts';
 import { binaryBytes } from '../numbers.ts';
 
 const FREE = /^\s+total\s+used\s+free\s+shared\s+/;
-const TOP = /^\s*top - \d\d:\d\d:\d\d up /;
+const TOP = /^\s*(?:top - \d\d:\d\d:\d\d up |Tasks: +\d+ total, +\d+ running)/;
 /** `MiB Mem :  3932.3 total, …`, and in the line of swap `… 30.4 avail Mem` */
 const OF_TOP = /^\s*([KMG]iB) (?:Mem ?: *([\d.]+)[ +]total|Swap:.* ([\d.]+)[ +]avail Mem)/;
 const MEMINFO = /^Mem(?:Total|Available):\s+(\d+) kB$/;

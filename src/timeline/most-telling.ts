@@ -1,0 +1,46 @@
+import type { Finding } from '../model/finding.ts';
+import { SCREEN } from '../model/lines.ts';
+import { isDeep, layerOf, liesBeneath } from './layers.ts';
+
+/** A lease is lost through whatever keeps the API server from answering. */
+const OF_LEASES: ReadonlySet<string> = new Set(['leader-election-stuck', 'lease-lost']);
+
+/** Rules that may tell no more than whoever asks has seen already. */
+const OUTWARD: ReadonlySet<string> = new Set([
+  ...OF_LEASES,
+  'apiserver-unavailable',
+  'control-plane-not-started',
+  'kubeadm-failed',
+  'node-not-ready',
+  'operator-degraded',
+  'panic',
+  'system-pod-failing',
+]);
+
+const OF_CLIENTS: ReadonlySet<string> = new Set(['access-refused', 'ca-mismatch', 'kubeconfig-unusable', 'tls-error']);
+const SILENT: ReadonlySet<string> = new Set(['apiserver-unavailable', 'etcd-refused']);
+/** That somebody is silent, slow or has ended is a symptom as well. */
+const SYMPTOMS: ReadonlySet<string> = new Set([...SILENT, 'control-plane-not-started', 'panic', 'restart-loop', 'slow-apply']);
+
+const shareScreen = (a: Finding, b: Finding): boolean =>
+  a.evidence.some(({ ref }) => b.evidence.some(({ ref: other }) => ref.entry === other.entry && Math.abs((ref.line ?? NaN) - (other.line ?? NaN)) <= SCREEN));
+
+/** An installer that gave up has left no kubeconfig that fits: what a client meets afterwards follows from that. */
+const isAfterwards = ({ rule, evidence: [own] }: Finding, seen: Finding): boolean =>
+  seen.rule === 'kubeadm-failed' && OF_CLIENTS.has(rule) && seen.evidence.every(({ ref }) => ref.offset < (own?.ref.offset ?? 0));
+
+function tellsMore(one: Finding, seen: Finding): boolean {
+  if (isAfterwards(one, seen)) return false;
+  if (one.namesError === true || (OF_LEASES.has(seen.rule) && SILENT.has(one.rule))) return true;
+  return isDeep(one) || (liesBeneath(one.rule, seen.rule) && !SYMPTOMS.has(one.rule));
+}
+
+/**
+ * Of a finding that gives no reason and those as grave on its screen, the one that leads: the lowest that names an error or may explain it. Whoever
+ * pasted the lines together knows the symptom.
+ */
+export function mostTelling(seen: Finding, grave: readonly Finding[]): Finding {
+  if (!OUTWARD.has(seen.rule) || seen.causes.length > 0 || seen.namesError === true) return seen;
+  const beside = grave.filter((one) => one.rule !== seen.rule && one.severity === seen.severity && shareScreen(one, seen));
+  return beside.filter((one) => tellsMore(one, seen)).toSorted((a, b) => layerOf(a.rule) - layerOf(b.rule))[0] ?? seen;
+}
