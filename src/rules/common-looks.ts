@@ -65,6 +65,16 @@ export const COMMON_LOOKS: readonly Look[] = [
     command: '{shell}curl -vk --max-time 10 {asked}/readyz',
   },
   {
+    rules: CLIENTS,
+    causes: ['timeout', 'gave-up', 'unavailable'],
+    of: /\b(?:lease|lock)\b/i,
+    step: {
+      en: 'See whether the API server and its etcd answer in time: no lease is renewed without them.',
+      zh: '查看 API server 及其 etcd 能否及时应答：否则 Lease 无法续约。',
+    },
+    command: "kubectl get --raw '/readyz?verbose'",
+  },
+  {
     rules: [...FAILED, 'restart-loop'],
     causes: ['refused'],
     of: /:\/\/|\bdial (?:tcp|udp) [^\s/]/,
@@ -128,6 +138,16 @@ export const COMMON_LOOKS: readonly Look[] = [
     step: {
       en: 'It is the certificate of that client that was refused: see on its machine when it ends, which names it holds, and who signed it.',
       zh: '被拒绝的是该客户端的证书：在其机器上查看到期时间、所含名称与签发机构。',
+    },
+    command: '{certList}',
+  },
+  {
+    rules: ['tls-error'],
+    causes: ['rejected-by-peer'],
+    of: /\b(?:Get|Post|Put) \W*https:\/\/\S+ remote error: /,
+    step: {
+      en: "It is the client's own certificate that was refused: see when it ends, and which authority signed it. The log of the other side says why.",
+      zh: '被拒绝的是客户端自己的证书：查看其到期时间与签发机构。原因见对端的日志。',
     },
     command: '{certList}',
   },

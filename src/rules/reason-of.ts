@@ -4,6 +4,7 @@ import type { EvidenceRef } from '../model/evidence.ts';
 import { LEVEL_CODE } from '../model/event.ts';
 import type { Finding } from '../model/finding.ts';
 import { OF_ETCD } from '../model/known-errors/etcd.ts';
+import { KUBELET_DOWN } from '../model/known-errors/kubeadm.ts';
 import type { Lang } from '../model/lang.ts';
 import { messageOf, tellerOf } from '../model/line-message.ts';
 import { meaningOf } from '../model/meanings.ts';
@@ -109,7 +110,11 @@ export function reasonFor(
   lang: Lang,
 ): Reason | null {
   const topic = TOPICS.get(finding.rule);
-  if (finding.rule === 'kubeadm-failed' && finding.causes.length === 0 && WAITED.test(finding.summary)) return ofKubelet(finding, complaints, reader);
+  if (finding.rule === 'kubeadm-failed' && finding.causes.length === 0) {
+    const waited = WAITED.test(finding.summary);
+    const found = (waited ? ofKubelet(finding, complaints, reader) : null) ?? warnedOfSwap(finding, cited, reader);
+    if (waited || found !== null) return found;
+  }
   if (topic === undefined || finding.causes.length > 0 || !cited.every(isSymptom) || cited.some((line) => STOPPED.test(line))) return null;
   const fits = ({ text }: Reason): boolean =>
     !cited.includes(text) &&
@@ -145,6 +150,19 @@ function ofKubelet({ start }: Finding, complaints: readonly Complaint[], reader:
     return text === null || SILENCE.has(causeOf(messageOf(text))) || NO_SERVER_YET.test(sentence) ? [] : [{ ref: example, text, isSure: false }];
   });
   return reasons.toSorted(mostTelling)[0] ?? null;
+}
+
+/** Lines that kubeadm prints between its checks and its end. */
+const ONE_RUN = 100;
+
+/** kubeadm only warns of swap, and the kubelet that it then waits for does not start with it. minikube tells its kubelet to. */
+function warnedOfSwap({ evidence: [first] }: Finding, cited: readonly string[], reader: EvidenceReader): Reason | null {
+  if (first === undefined || !cited.some((line) => KUBELET_DOWN.test(line))) return null;
+  const above = reader.surroundings(first.ref, ONE_RUN, 0);
+  const warned = above.findLast(({ text }) => /\bWARNING\b.{0,20}\bswap\b/i.test(text));
+  if (warned === undefined || above.some(({ text }) => text.includes('minikube'))) return null;
+  const { line, offset, length, text } = warned;
+  return { ref: { entry: first.ref.entry, line, offset, length }, text, isSure: false };
 }
 
 /** What every kubelet says until there is an API server and a network plugin, and to a runtime that does not tell its cgroup driver. */

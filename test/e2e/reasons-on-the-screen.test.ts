@@ -79,6 +79,16 @@ describe('what kubeadm ends with', () => {
     expect(page).toMatch(/swap is on.*br_netfilter.*ip_forward is off.*missing cgroups: memory.* When /);
   });
 
+  it('has the swap that it warned of for a reason, where the kubelet does not run', async () => {
+    const ends = [
+      '[kubelet-check] The kubelet is not healthy after 4m0.000s',
+      'error execution phase wait-control-plane: could not initialize a Kubernetes cluster',
+    ];
+    const warned = '\t[WARNING Swap]: swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap.';
+    expect(await pageOf(warned, ...ends)).toMatch(/The likely reason: swap is on.*swapoff/);
+    expect(await pageOf('[certs] Using certificateDir folder "/var/lib/minikube/certs"', warned, ...ends)).not.toContain('swap is on');
+  });
+
   it('points to the clock, for a certificate that is not valid yet', async () => {
     const page = await pageOf(
       'error execution phase certs/apiserver: failure loading apiserver certificate: failed to load certificate: the certificate is not valid yet',
@@ -116,6 +126,21 @@ describe('what a page says no more than the lines do', () => {
     expect(page).not.toContain('a restart is what is missing');
   });
 
+  it('has a step where the certificates of the control plane and of the kubelet have ended', async () => {
+    const page = await pageOf(
+      'root@barn-1:~# kubeadm certs check-expiration',
+      'CERTIFICATE    EXPIRES                  RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED',
+      'apiserver      Mar 01, 2026 08:00 UTC   <invalid>       ca                      no',
+      '$ journalctl -u kubelet',
+      journal(
+        10,
+        'kubelet[41]',
+        'E0302 08:00:10.000000      41 bootstrap.go:266] part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired: 2026-03-01 08:00:00 +0000 UTC',
+      ),
+    );
+    expect(page).toMatch(/Certificate expired.* Do next .*renewed first/);
+  });
+
   it('does not give one program the lease of another', async () => {
     const page = await pageOf(
       'E0302 08:00:00.000000       1 controllermanager.go:340] "leaderelection lost"',
@@ -124,6 +149,13 @@ describe('what a page says no more than the lines do', () => {
     );
     expect(page).toContain('till-lock');
     expect(page).not.toContain('kube-controller-manager lost its lease shop');
+  });
+
+  it('asks after the API server, and not after the holder, where a renewal ran out of time', async () => {
+    const page = await pageOf(
+      'E0302 08:00:01.000000       1 leaderelection.go:436] error retrieving resource lock kube-system/kube-scheduler: context deadline exceeded',
+    );
+    expect(page).toContain('Do next See whether the API server and its etcd answer in time');
   });
 
   it('does not blame a disk for an error of a clock', async () => {

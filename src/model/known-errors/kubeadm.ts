@@ -1,6 +1,10 @@
 import { phrase } from '../phrases.ts';
 import type { Known } from './known.ts';
 
+/** How kubeadm tells that the kubelet does not answer its check of health. */
+export const KUBELET_DOWN =
+  /\blocalhost:102(?:48|55)\/healthz\b.*\brefused\b|healthz' failed with error|kubelet is not healthy after|kubelet isn't running or healthy/;
+
 /** Why kubeadm does not go on: what its checks find, and how its phases fail. */
 export const OF_KUBEADM: readonly Known[] = [
   [/JWS sign|is invalid for this cluster/, phrase('the cluster knows no such token: it has expired, or was never made'), 'join-token'],
@@ -127,10 +131,7 @@ export const OF_KUBEADM: readonly Known[] = [
     /^couldn't upgrade control plane\b.*Errors faced\W*(?:timed out waiting for the condition\W*)?$/,
     phrase('a new pod of the control plane did not come up, so it tried to put the old manifests back'),
   ],
-  [
-    /\blocalhost:102(?:48|55)\/healthz\b.*\brefused\b|healthz' failed with error|kubelet is not healthy after|kubelet isn't running or healthy/,
-    phrase('the kubelet does not run'),
-  ],
+  [KUBELET_DOWN, phrase('the kubelet does not run')],
   [/^([\w-]+) is not healthy after/, (component) => phrase('{component} did not become healthy in time', { component })],
   [
     /there are NotReady (?:control-planes|masters) in the cluster: \[([^\]]+)/,

@@ -64,6 +64,10 @@ remediation:
     harms: machines
     risk: low
     riskNote: { en: "The name must be that of the node, in small letters.", zh: 名称必须是节点名（小写）。 }
+  - step: { en: "List every certificate and its end. Those of the control plane that have ended are renewed first (kubeadm certs renew); that leaves out the kubelet's, which then needs a new kubeconfig.", zh: "列出所有证书及其到期时间。先续期控制面中已过期的证书（kubeadm certs renew）；该命令不包括 kubelet 的证书，之后须为其生成新的 kubeconfig。" }
+    when: { kubelet: true, basis: listing }
+    command: "{certList}"
+    risk: none
   - step: { en: List every certificate and its end., zh: 列出所有证书及其到期时间。 }
     when: [{ basis: { exists: false } }, { basis: [certificate, log] }, { authority: true }]
     command: "{certList}"

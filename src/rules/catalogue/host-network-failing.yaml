@@ -38,7 +38,7 @@ remediation:
     command: "{addresses}"
     risk: none
   - step: { en: See which interfaces have a link., zh: 查看哪些网卡已连接。 }
-    when: { kind: [link, card] }
+    when: [{ kind: [link, card] }, { kind: { exists: false } }]
     command: "{shell}ip -s -brief link"
     risk: none
   - step: { en: "See how many connections are tracked, and how many may be.", zh: 查看已跟踪的连接数及其上限。 }

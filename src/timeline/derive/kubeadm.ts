@@ -16,7 +16,10 @@ const SUBJECTS: readonly (readonly [RegExp, About])[] = [
   [/\bconfig(?:uration)? file\b|\b(?:Init|Join|Cluster)Configuration\b|\bAPI spec\b|'--config'/, 'config'],
   [/only supports|\bversion to (?:up|down)grade to\b|--version argument|\bversion skew\b|\bkubelets in this cluster\b|\bkubelet version\b/i, 'version'],
   [/^(?:preflight|discovery|certs|kubeconfig|control-plane-prepare)\b|\bCPUs\b|\bfailure loading\b|\bidentity of the API Server\b/, 'machine'],
-  [/^(?:wait-control-plane|kubelet-|upload-config|mark-|etcd|control-plane)|static Pod|timed out waiting|\bkubelet\b|^\S* $/i, 'control-plane'],
+  [
+    /^(?:wait-control-plane|kubelet-|upload-config|mark-|etcd|control-plane)|static Pod|timed out waiting|not healthy after|:102(?:48|55)\b|\bkubelet\b|^\S* $/i,
+    'control-plane',
+  ],
 ];
 
 /** An error that only announces those below it is none. */
