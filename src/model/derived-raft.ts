@@ -31,8 +31,8 @@ export const DERIVED_OF_RAFT = {
     members: list(memberName),
     /** only its own lines tell so: the others may have one, without it */
     alone: optional(memberName),
-    /** `commit`: others pass the health check that it fails */
-    others: optional(oneOf('unknown', 'commit')),
+    /** `commit`: others pass the health check that it fails; `unreached`: it reaches none of them; `silent`: nor does a client; `one`: it has only one peer */
+    others: optional(oneOf('unknown', 'commit', 'unreached', 'silent', 'one')),
     why: words,
   },
   /**

@@ -191,4 +191,6 @@ export const ERROR_PHRASES = {
   'the package {name} is in none of the machine’s repositories, or is excluded there': '该机器的软件源中没有软件包 {name}，或已将其排除',
   'the webhook did not accept the API server’s own certificate or token': 'webhook 未接受 API server 自身的证书或 token',
   'the host’s name was not resolved': '主机名未能解析',
+  'the name server {server} gave no answer for {name}, so that name of a peer’s certificate could not be checked':
+    'DNS 服务器 {server} 未应答 {name} 的查询，因此无法核对对端证书中的该名称',
 } as const;

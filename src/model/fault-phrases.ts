@@ -104,10 +104,49 @@ export const FAULT_PHRASES = {
   'These are only the lines that a search found: it may have run for longer, and have been stopped in order.':
     '这些只是搜索筛出的日志行：它可能运行得更久，也可能是正常停止的。',
   'Read its log unfiltered.': '查看其未经筛选的日志。',
-  'That came of calling etcdctl without its certificates: with them, further down, etcd is healthy.':
-    '这是调用 etcdctl 时未带证书所致：下文带上证书后，etcd 是健康的。',
   'See on that machine how the names of the members are resolved.': '在该机器上查看成员名称是如何解析的。',
   'A member does not find its peer by name: {reason}.': '某成员无法通过名称找到对端：{reason}。',
   'The API server does not reach its webhook for authorization': 'API server 无法访问其鉴权 webhook',
   'A client waits for its certificate': '客户端在等待其证书',
+  'These fingerprints differ: if both are of the authority, there are two of that name.': '这些指纹不同：若两者都属于 CA，则存在两个同名的 CA。',
+  'Find out which of the two the cluster uses; whoever holds the other needs that one, and nothing has to be renewed.':
+    '确认集群使用的是哪一个；持有另一个的一方需要换成它，无需续期任何证书。',
+  'These checksums differ: if both are of that snapshot, it was damaged in copying.': '这些校验和不同：若两者都属于该快照，则它是在复制时损坏的。',
+  'Copy the original again and compare the checksums before the restore. Do not use --skip-hash-check on this copy.':
+    '重新复制原文件，并在恢复前比对校验和。不要对这份副本使用 --skip-hash-check。',
+  'kubectl is turned away in the same text, though admin.conf is valid: most likely it reads an old copy (~/.kube/config).':
+    '同一文本中 kubectl 被拒绝，而 admin.conf 仍有效：它读取的很可能是旧副本（~/.kube/config）。',
+  'kubectl is turned away in the same text: most likely the certificate is the one in its kubeconfig.':
+    '同一文本中 kubectl 被拒绝：该证书很可能就是其 kubeconfig 中的证书。',
+  'Ask with the kubeconfig that the cluster itself made. If that is answered, kubectl needs a new copy of it.':
+    '用集群自己生成的 kubeconfig 访问。若成功，kubectl 只需换用它的新副本。',
+  '{file} is listed as valid: it was renewed, and the program has not loaded it.': '列表显示 {file} 有效：它已续期，但该程序尚未加载。',
+  'See whether {program} has been started since the renewal: it needs that, and no new certificate.':
+    '查看 {program} 在续期后是否重启过：它需要的是重启，而非新证书。',
+  'Above, kubeadm reset has erased the manifests and certificates of a machine.': '上文中 kubeadm reset 已清除某台机器的清单与证书。',
+  'That flag removes all other members: each has to be added again, and started without its old data.':
+    '该参数会移除其他所有成员：它们须重新添加，并在不带旧数据的情况下启动。',
+  'See whether the flag is still set: it has to go before the next start, and before a member is added.':
+    '查看该参数是否仍在：下次启动之前、添加成员之前都必须去掉它。',
+  'With “option httpchk” and no “check-ssl”, HAProxy checks in plain HTTP, which no API server answers.':
+    '配置了“option httpchk”而没有“check-ssl”时，HAProxy 以明文 HTTP 做检查，API server 不会接受。',
+  'See whether “check-ssl verify none” stands with these servers, or with their defaults.': '查看这些 server 或其默认设置中是否有“check-ssl verify none”。',
+  'In the same seconds {programs} are told “Unauthorized”: most likely their kubeconfigs hold such certificates.':
+    '同一时刻 {programs} 收到“Unauthorized”：此类证书很可能就在它们的 kubeconfig 中。',
+  'The cluster is new, and does not know its administrator': '集群刚刚建立，没有管理员的授权',
+  'kube-system has only just been made: if this cluster ran before, etcd has started on an empty data directory, and all objects are missing.':
+    'kube-system 刚刚才被创建：若该集群此前已在运行，则 etcd 是在空的数据目录上启动的，所有对象都已缺失。',
+  'Look for the old data directory, and keep it as it is. Make nothing anew before it is clear where the data went.':
+    '查找旧的数据目录并原样保留。弄清数据去向之前，不要重新创建任何对象。',
+  'etcd turned away a client without a certificate: if that was the backup, it lacks --cert and --key.':
+    'etcd 拒绝了一个未出示证书的客户端：若那正是备份命令，则它缺少 --cert 和 --key。',
+  'See how the backup calls etcdctl: it needs --cacert, --cert and --key, or their variables.':
+    '查看备份如何调用 etcdctl：需要 --cacert、--cert 和 --key，或对应的环境变量。',
+  'Further up kubeadm has renewed all certificates; a program keeps the old one until it is restarted.':
+    '上文中 kubeadm 已续期全部证书；程序在重启之前仍使用旧证书。',
+  'That is over: further down, all members pass their check.': '该问题已结束：后文中所有成员均通过检查。',
+  'That came of calling etcdctl without its certificates, or without TLS: called rightly, further down, etcd is healthy.':
+    '这是调用 etcdctl 时未带证书或未用 TLS 所致：后文正确调用后，etcd 健康。',
+  'See in that log whether such lines have come since the change: if none has, it has helped.':
+    '在该日志中查看变更之后是否还有此类行：若没有，说明变更已奏效。',
 } as const;

@@ -391,4 +391,5 @@ export const HISTORY_PHRASES = {
   '{member} reaches too few members for a majority': '{member} 能连通的成员不足多数派',
   'its datastore took {took}': '其数据存储耗时 {took}',
   'another member commits a proposal': '另一个成员成功提交了提案',
+  '{member} asks for votes, and gets no majority without {others}, from which no answer comes': '{member} 请求投票，但 {others} 没有应答，因此得不到多数票',
 } as const;

@@ -183,4 +183,6 @@ export const QUESTION_PHRASES = {
     '{hosts} 均以 ID {id} 担任 leader，且 raft 任期各不相同：启动时各自的 --initial-cluster 中都没有其他成员',
   'Each etcd server is a cluster of its own': '各 etcd 服务器各自成为一个集群',
   'An etcd member is lost again and again': 'etcd 成员反复失联',
+  '{hosts} all lead under the id {id}, which every server gets that is started or restored without --initial-cluster':
+    '{hosts} 均以 ID {id} 担任 leader，凡未指定 --initial-cluster 而启动或恢复的服务器都会得到该 ID',
 } as const;

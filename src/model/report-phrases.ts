@@ -41,4 +41,5 @@ export const REPORT_PHRASES = {
   'and at least {n} more like it': '另有至少 {n} 行同类记录',
   '{title} (now over)': '{title}（现已恢复）',
   '{title} (not seen since)': '{title}（此后未再出现）',
+  '{title} (perhaps over)': '{title}（可能已结束）',
 } as const;

@@ -1,7 +1,7 @@
 /** What settings beside an error say of it; part of the phrase table. */
 export const SETTING_PHRASES = {
   'Set there: {settings}.': '其中的相关配置：{settings}。',
-  'Logged there: {settings}.': '其中的相关日志：{settings}。',
+  'Printed there: {settings}.': '其中的相关输出：{settings}。',
   'HAProxy reads the requests as HTTP, and so cannot pass TLS on.': 'HAProxy 按 HTTP 解析请求，因此无法透传 TLS。',
   'Find the frontend and the backend of the API server: both need “mode tcp”.': '找到 API server 的 frontend 和 backend：两者都需要 “mode tcp”。',
   'So it is the API server that asks etcd without TLS.': '可见是 API server 未使用 TLS 访问 etcd。',

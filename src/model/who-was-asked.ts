@@ -22,6 +22,9 @@ export const REGISTRY = /https?:\/\/(?!localhost\b|127\.)[\w.:-]+\/v2\/(?:\\*"?:
 /** A request to a cloud's own API, or to where programs are published. The API servers of hosted clusters have other names. */
 export const OUTSIDE =
   /https:\/\/(?![\w.-]*\b(?:eks|elb)\.)(?:[\w.-]+\.)?(?:amazonaws\.com|googleapis\.com|management\.azure\.com|microsoftonline\.com|aliyuncs\.com|github(?:usercontent)?\.com|dl\.k8s\.io)\b/;
+/** A request to a named server at the usual port, for a page that no part of a cluster serves. */
+export const NO_PART =
+  /https:\/\/(?![\w.-]*\.svc\b)(?:[a-z][\w-]*\.)+[a-z]+\/(?!apis?\b|v\d|version|healthz?|readyz|livez|metrics|openapi|cacerts|ping|oauth|\.well-known|config\/)[a-z]/;
 /** OpenShift's machine config server, and its installer waiting for the first API server. */
 export const IGNITION = /:22623\b/;
 export const BOOTSTRAP = /\bBootstrap failed to complete\b|\bwaiting for (?:the )?Kubernetes API\b|\bgather ClusterOperator status\b/;

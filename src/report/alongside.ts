@@ -43,8 +43,13 @@ function mayBeAnswer(one: ReportFinding, head: ReportFinding): boolean {
  */
 export function findingsBeside(head: ReportFinding, others: readonly ReportFinding[]): readonly ReportFinding[] {
   const isAlone = (one: ReportFinding): boolean => others.every((other) => other === one || other.title !== one.title);
+  // it counts who is missing
+  const isOfVotes = (one: ReportFinding): boolean =>
+    head.rule === 'no-leader' && one.rule === 'quorum-lost' && head.end === null && one.end === null && head.causes.length === 0;
   return others
-    .filter((one) => one.certainty !== 'undecided' && mayBeAnswer(one, head) && one.evidence.some((line) => isNear(line, head)) && isAlone(one))
+    .filter(
+      (one) => one.certainty !== 'undecided' && (isOfVotes(one) || (mayBeAnswer(one, head) && one.evidence.some((line) => isNear(line, head)))) && isAlone(one),
+    )
     .slice(0, MOST);
 }
 

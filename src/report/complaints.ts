@@ -173,7 +173,7 @@ export function headlineOf(report: Report, say: Say): { readonly tag: string; re
   return { tag, title: past === undefined ? title : say(phrase(PAST[past], { title })), tone: incident.verdict };
 }
 
-const PAST = { over: '{title} (now over)', ceased: '{title} (not seen since)' } as const;
+const PAST = { over: '{title} (now over)', ceased: '{title} (not seen since)', mended: '{title} (perhaps over)' } as const;
 
 export interface ComplaintPage {
   readonly width: number;

@@ -85,7 +85,10 @@ function twinsOf(worst: ReportFinding, { findings }: Report): readonly ReportFin
 /** What a command shows of the root cause: it may tell why. */
 function statesOfCause(report: Report): readonly ReportFinding[] {
   const root = rootCauseOf(report);
-  return root === null || alsoUpstream(report).length > 0 ? [] : twinsOf(root, report).filter(({ start }) => start === null && root.start !== null);
+  if (root?.start == null) return [];
+  const isOfRoot = ({ title, nodes }: ReportFinding): boolean => title === root.title && (nodes.length === 0 || nodes.join() === root.nodes.join());
+  const states = report.findings.filter((one) => one.start === null && one.severity === root.severity && isOfRoot(one));
+  return states.length < FEW ? states : [];
 }
 
 /** A twin whose summary differs in its machine alone is named, and not told again; of others, what they add is told. */

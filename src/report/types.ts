@@ -55,7 +55,7 @@ export interface ReportBundle {
 export interface ReportNow {
   readonly text: string;
   /** all that is grave has ended: a line shows so (`over`), or it was not seen for long (`ceased`); else absent */
-  readonly past?: 'over' | 'ceased';
+  readonly past?: 'over' | 'ceased' | 'mended';
   /** number of healthy members; null when nothing tells of any */
   readonly healthy: number | null;
   readonly members: readonly { readonly name: string; readonly node: string | null; readonly state: MemberNow['state'] }[];

@@ -7,11 +7,13 @@ export interface Bearing {
   readonly on: RegExp | readonly string[];
   /** the setting with its value, as it is quoted: never one that is secret */
   readonly setting: RegExp;
+  /** another one without which it does not matter */
+  readonly needs?: RegExp;
   /** what overrides it */
   readonly unless?: RegExp;
   /** it counts only where it is shown with several values */
   readonly differs?: true;
-  /** a program tells of it in its log */
+  /** it is no setting: a program has printed it */
   readonly isLogged?: true;
   /** where that value explains the error */
   readonly fault?: Remark;
@@ -98,6 +100,15 @@ export const BEARINGS: readonly Bearing[] = [
     },
   },
   { on: ['nospace-alarm', 'quota-near', 'db-bloat'], setting: flags('quota-backend-bytes|auto-compaction-(?:retention|mode)|etcd-compaction-interval') },
+  {
+    on: ['stale-member'],
+    setting: /--force-new-cluster(?:=true)?(?![\w=])|\bETCD_FORCE_NEW_CLUSTER=\W?true\b/,
+    fault: {
+      says: phrase('That flag removes all other members: each has to be added again, and started without its old data.'),
+      step: phrase('See whether the flag is still set: it has to go before the next start, and before a member is added.'),
+      command: "{settings} | grep -i 'force.new.cluster'",
+    },
+  },
   { on: ['stale-member', 'cluster-id-mismatch', 'member-id-conflict'], setting: flags('initial-cluster-state|force-new-cluster') },
   {
     on: ['split-brain-vip'],
@@ -112,6 +123,39 @@ export const BEARINGS: readonly Bearing[] = [
   { on: ['split-brain-vip'], setting: dropping('vrrp|protocol 112|-p 112'), fault: BY_FIREWALL },
   { on: ['lb-backend-down', 'lb-all-backends-down', 'apiserver-unavailable'], setting: dropping('(?:dport |dpt:)6443'), fault: BY_FIREWALL },
   { on: ['etcd-refused', 'member-down', 'network-partition', 'no-leader'], setting: dropping('(?:dport |dpt:)23(?:79|80)'), fault: BY_FIREWALL },
+  {
+    on: ['ca-mismatch'],
+    setting: /(?<=\bFingerprint=)(?:[\dA-F]{2}:){5}[\dA-F]{2}/i,
+    differs: true,
+    isLogged: true,
+    fault: {
+      says: phrase('These fingerprints differ: if both are of the authority, there are two of that name.'),
+      step: phrase('Find out which of the two the cluster uses; whoever holds the other needs that one, and nothing has to be renewed.'),
+      command: '{caList}',
+    },
+  },
+  {
+    on: ['restore-failed', 'snapshot-corrupt'],
+    setting: /^[\da-f]{12}(?=[\da-f]{20,52} [ *]\S+\.db$)/,
+    differs: true,
+    isLogged: true,
+    fault: {
+      says: phrase('These checksums differ: if both are of that snapshot, it was damaged in copying.'),
+      step: phrase('Copy the original again and compare the checksums before the restore. Do not use --skip-hash-check on this copy.'),
+      command: '{shell}sha256sum <SNAPSHOT_FILE>',
+    },
+  },
+  {
+    on: ['backup-failed'],
+    setting: /\bclient didn't provide a certificate/,
+    needs: /^Error: context deadline exceeded/,
+    isLogged: true,
+    fault: {
+      says: phrase('etcd turned away a client without a certificate: if that was the backup, it lacks --cert and --key.'),
+      step: phrase('See how the backup calls etcdctl: it needs --cacert, --cert and --key, or their variables.'),
+      command: '{shell}grep -rs "snapshot save" /etc/cron* /etc/systemd/system /usr/local/bin',
+    },
+  },
   { on: ['leader-churn', 'slow-network'], setting: flags('heartbeat-interval|election-timeout') },
   { on: ['lease-lost'], setting: flags('leader-elect-(?:lease-duration|renew-deadline)') },
   { on: ['lb-connections-ended'], setting: /^\s*(?:timeout +(?:client|server|tunnel)|proxy_timeout) +\w+/ },

@@ -166,7 +166,7 @@ const isReplaced = (command: string | null, look: Finding['remediation'][number]
   command !== null && (command === look.command || (look.command === null && rule === 'control-plane-not-started'));
 
 /** Findings about a program, which they name. */
-const OF_PROGRAMS: ReadonlySet<string> = new Set(['lease-lost', 'leader-election-stuck', 'panic', 'lb-connections-ended']);
+const OF_PROGRAMS: ReadonlySet<string> = new Set(['lease-lost', 'leader-election-stuck', 'panic', 'lb-all-backends-down', 'lb-connections-ended']);
 
 /** Whom its lines name, where the finding names nobody, or not whom a program asked. */
 function named({ rule, summary, nodes, certainty }: Finding, lines: readonly string[], { history }: RuleContext): readonly string[] {

@@ -98,7 +98,8 @@ export function hear(complaint: Complaint, findings: readonly Finding[], context
     (tells === 'panic' && complaint.component === 'other' && isCrashElsewhere(complaint, reader));
   const well = OF_ETCD.has(tells) ? shownWell(context.history) : undefined;
   // an error above the lines that show all members well is worth knowing
-  if (hasPassed || isOfOthers || (well !== undefined && complaint.level === 'warn') || isToldAlready(text, findings, context)) return untold;
+  if (hasPassed || isOfOthers || isToldAlready(text, findings, context)) return untold;
+  if (well !== undefined && complaint.level === 'warn') return isBelow(well, complaint) && SILENCE.has(causeOf(text)) ? { harmless: OVERCOME } : untold;
   if (tells === 'restart-loop' && neverEnded(complaint, context)) return untold;
   const alike = linesAlike(complaint, reader);
   const naming = lineThatNames(meaning, complaint, reader);
@@ -181,7 +182,7 @@ const isNobody = ({ standing, component, example }: Complaint, reader: EvidenceR
   /\bUser \W*(?:system:anonymous\b|(?!system:)\w)/.test(reader.text(example) ?? '');
 
 /** A field that changes what a line means, in words: meanings are not looked for in fields. */
-const flagsIn = (line: string): string => (line.includes('"remote-peer-active":false') ? ' peer is inactive' : '');
+const flagsIn = (line: string): string => (/"remote-peer-active": ?false/.test(line) ? ' peer is inactive' : '');
 
 /** containerd keeps its state with etcd's library, and so fails in its words. Under dockerd's name stand its containers' lines too, etcd's among them. */
 const byWhoseStore = (meaning: Meaning | null, line: string): Meaning | null =>

@@ -115,7 +115,8 @@ export function mayShareMoment(line: string, other: string): boolean {
 export function seenOn({ evidence }: Finding, context: RuleContext, reader: EvidenceReader): string | undefined {
   const hosts = evidence.map(({ ref }) => {
     const line = reader.text(ref) ?? '';
-    return kubeletIn(line) ?? hostIn(line) ?? (IS_ROW.test(line) ? null : commandAbove(ref, context)?.['host']);
+    const own = kubeletIn(line) ?? hostIn(line);
+    return (own === 'localhost' ? null : own) ?? (IS_ROW.test(line) ? null : commandAbove(ref, context)?.['host']);
   });
   const [host, ...others] = new Set(hosts);
   return typeof host === 'string' && others.length === 0 && !/^localhost|^\d+$/.test(host) ? host : undefined;

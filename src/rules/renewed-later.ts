@@ -10,6 +10,8 @@ import { withRemark } from './with-remark.ts';
 /** Upstream: kubernetes `cmd/kubeadm/app/cmd/certs.go`. */
 const RENEWED = /^\s*(?:certificate for serving the Kubernetes API renewed|Done renewing certificates)/;
 
+const ALL_RENEWED = /^\s*Done renewing certificates/;
+
 const BEFORE_RESTART = [
   phrase('Further down kubeadm renews certificates; a program keeps the old one until it is restarted.'),
   phrase('See which programs of the control plane have run since before the renewal: they need a restart, one node at a time.'),
@@ -35,6 +37,14 @@ function renewedBefore(finding: Finding, context: RuleContext, reader: EvidenceR
   return isOfCopy && !finding.summary.includes('admin.conf') ? withRemark(finding, { says, step, command }, context) : finding;
 }
 
+/** An old certificate that is still shown below the renewal of all. */
+function renewedAbove(finding: Finding, context: RuleContext, reader: EvidenceReader): Finding {
+  const isBelow = finding.evidence.every(({ ref }) => reader.surroundings(ref, 2 * SCREEN, 0).some(({ text }) => ALL_RENEWED.test(text)));
+  const [, step, command] = BEFORE_RESTART;
+  const says = phrase('Further up kubeadm has renewed all certificates; a program keeps the old one until it is restarted.');
+  return isBelow ? withRemark(finding, { says, step, command }, context) : finding;
+}
+
 /** Certificates that the same session renews further down: what is left to do is the restart, which people forget. */
 export function renewedLater(finding: Finding, context: RuleContext, reader: EvidenceReader): Finding {
   const { rule, severity, evidence, remediation } = finding;
@@ -44,7 +54,7 @@ export function renewedLater(finding: Finding, context: RuleContext, reader: Evi
   // kubeadm renews neither an authority nor what a kubelet holds
   if (/\b(?:authority|kubelet(?!-client)|CA)\b/.test(finding.summary)) return finding;
   const line = reader.surroundings(lowest, 0, 2 * SCREEN).find(({ text }) => RENEWED.test(text));
-  if (line === undefined) return finding;
+  if (line === undefined) return renewedAbove(finding, context, reader);
   const { lang } = context;
   // a server that asks for credentials has got past its own certificate
   const isPast = reader.surroundings(lowest, 0, 2 * SCREEN).some(({ offset, text }) => offset > line.offset && text.includes('You must be logged in'));

@@ -228,11 +228,11 @@ const isLastWordOf = (program: string, text: string): boolean =>
 
 /** What a unit's program wrote last, whatever that is: right above the word of its end, or where the text ends. */
 function lastLineOf(program: string, lines: readonly Reason[], screen: ReturnType<EvidenceReader['surroundings']>): Reason | null {
-  const written = screen.filter(({ text }) => text.trim() !== '');
+  const written = screen.filter(({ text }) => text.trim() !== '' && !FAREWELL.test(text));
   const last = written.findLast(({ text }, at) => {
     const next = written[at + 1]?.text;
     const isEnded = next === undefined ? screen.length <= SCREEN && !screen.some((one) => STARTS_AGAIN.test(one.text)) : isOfManager(next) && ENDS.test(next);
-    const teller = tellerOf(text)?.replace(/\.sh$/, '');
+    const teller = tellerOf(text)?.replace(/\.sh$/, '').toLowerCase();
     // `journalctl -o cat` names nobody
     if (teller === undefined) return isEnded && next?.trimStart().startsWith(program) === true && COMPLAINS.test(text);
     return isEnded && (teller.startsWith(program) || program.startsWith(`${teller}-`));
@@ -242,6 +242,9 @@ function lastLineOf(program: string, lines: readonly Reason[], screen: ReturnTyp
   const text = messageOf(found.text);
   return knownError(text) !== null && !isOfAnyRequest(text) ? found : { ...found, isLast: true };
 }
+
+/** A program says so however it ends. */
+const FAREWELL = /(?<!systemd)\[\d+\](?<!\[1\]): (?:Stopped|Exiting|Shutting down)\b[^:]*$/i;
 
 /** The lines below such a status, or such a word of systemd's, are those of the next try. */
 const STARTS_AGAIN = /^\s*Active: activating \(start\)|\bScheduled restart job\b|\bscheduling restart\b/;

@@ -39,7 +39,7 @@ const PAIRS: readonly (readonly [holds: (line: string, rule: string) => boolean,
   [(line) => /\bScript `.*` now returning [1-9]/.test(line), /\bScript `.*` now returning 0$/],
   [
     (line) => /\bhold(?:s|ing) the file lock\b|\bdb file is flocked\b/.test(line),
-    /\bopened backend db\b|\brecovered store from snapshot\b|\b(?:re)?starting (?:local )?member\b/,
+    /\bopened backend db\b|\brecovered store from snapshot\b|\b(?:re)?starting (?:local )?member\b|\bready to serve client\b|\bpublished (?:local member|\{)/,
   ],
   [(line) => line.includes('[kubelet-check] Initial timeout'), /\bAll control plane components are healthy\b/],
   [(line) => line.includes('No agent available'), /\bAgent connected\b/],

@@ -18,9 +18,10 @@ interface Shown extends NumberedLine {
   readonly setting: string;
 }
 
-function shownIn(lines: readonly NumberedLine[], { setting, isLogged, unless }: Bearing): readonly Shown[] {
+function shownIn(lines: readonly NumberedLine[], { setting, isLogged, needs, unless }: Bearing): readonly Shown[] {
   const set = isLogged === true ? lines : lines.filter(({ text }) => !SETS_NOTHING.test(text));
   if (unless !== undefined && set.some(({ text }) => unless.test(text))) return [];
+  if (needs !== undefined && !set.some(({ text }) => needs.test(text))) return [];
   const all = set.flatMap(
     (line) =>
       setting
@@ -45,7 +46,7 @@ export function withSettings(finding: Finding, cited: readonly string[], context
     const [one, ...more] = shown.map(({ setting, line }) => phrase('“{text}” (line {line})', { text: cut(printable(setting), QUOTED), line }));
     if (one === undefined || (bearing.differs === true && more.length === 0)) continue;
     // they are no witnesses of the trouble, and so are not cited as such
-    const next = phrase(bearing.isLogged === true ? 'Logged there: {settings}.' : 'Set there: {settings}.', { settings: joined(one, ...more) });
+    const next = phrase(bearing.isLogged === true ? 'Printed there: {settings}.' : 'Set there: {settings}.', { settings: joined(one, ...more) });
     const told = { ...finding, summary: wordsIn(context.lang, phrase('{before} {next}', { before: finding.summary, next })) };
     return bearing.fault === undefined ? told : withRemark(told, bearing.fault, context);
   }

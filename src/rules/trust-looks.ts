@@ -1,4 +1,4 @@
-import { API_SERVER_TO_ETCD, OUTSIDE, REGISTRY } from '../model/who-was-asked.ts';
+import { API_SERVER_TO_ETCD, NO_PART, OUTSIDE, REGISTRY } from '../model/who-was-asked.ts';
 import { byWords, type Look } from './common-looks.ts';
 
 /** The first step where a certificate, a token or a key is not accepted; the first that fits counts. */
@@ -39,7 +39,7 @@ export const TRUST_LOOKS: readonly Look[] = [
   ...[null, ['ca-mismatch', 'tls-error']].map((rules): Look => ({
     rules,
     causes: ['unknown-authority'],
-    of: OUTSIDE,
+    of: new RegExp(`${OUTSIDE.source}|${NO_PART.source}`),
     step: {
       en: 'See whether the machine itself trusts that server, and who signed what it is shown.',
       zh: '查看机器本身是否信任该服务器，以及所见证书由谁签发。',

@@ -20,7 +20,7 @@ export interface Course {
   /** it has one only since the evidence has */
   readonly goesOn: boolean;
   /** `over`: a line shows so; `ceased`: it was not seen for long. Null unless all else that is grave has ended as well */
-  readonly past: 'over' | 'ceased' | null;
+  readonly past: 'over' | 'ceased' | 'mended' | null;
 }
 
 export const NOTHING_KNOWN = phrase('not known: nothing in the evidence tells how etcd stood at its end');
@@ -69,7 +69,8 @@ export function courseOf(
         (!SETTINGS.has(one.rule) && (witnesses.calmUntil(one) ?? 0) - one.end >= RESTART)));
   const isAllPast = findings.every(hasEnded) && !now.leaderless && now.members.every(({ state }) => state === 'healthy' || state === 'unknown');
   const past = !isAllPast ? null : over.length > 0 ? 'over' : isTold && (quiet ?? 0) >= ONE_TASK && !SEEN_TO_END.has(broke?.rule ?? '') ? 'ceased' : null;
-  return { broke, says, otherwise, isOpen, goesOn: isTold && isRecent, past };
+  const isMended = broke?.mended === true && over.length === 0 && findings.every((one) => one.severity === 'info' || one.mended === true || hasEnded(one));
+  return { broke, says, otherwise, isOpen, goesOn: isTold && isRecent, past: past ?? (isMended ? 'mended' : null) };
 }
 
 /** No member answers with a broken log. Whether the one that had it is among those that do, nothing need tell. */

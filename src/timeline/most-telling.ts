@@ -46,6 +46,7 @@ function tellsMore(one: Finding, seen: Finding): boolean {
   if (seen.rule === 'etcd-refused') return one.rule === 'tls-error' && one.namesError === true && !shows(seen, 'nothing listens at {address}');
   // a request waits for its webhooks
   if (one.rule === 'webhook-failing' && seen.rule === 'apiserver-unavailable' && shows(seen, 'a request timed out')) return true;
+  if (one.rule === 'webhook-failing' && OF_LEASES.has(seen.rule)) return true;
   // kubectl's last line names the server, though the proxy refused
   if (shows(one, 'the request went to an HTTP proxy, and got no further: its address is missing in no_proxy')) return true;
   if (shows(one, 'DNS does not know {address}') && seen.rule === 'control-plane-not-started') return true;
@@ -61,6 +62,9 @@ function tellsMore(one: Finding, seen: Finding): boolean {
  */
 export function mostTelling(seen: Finding, grave: readonly Finding[]): Finding {
   const causes = seen.causes.map(({ finding }) => grave.find(({ id }) => id === finding));
+  // a server that is still gone matters more than the leases that ran out meanwhile
+  const gone = OF_LEASES.has(seen.rule) ? causes.find((one) => one?.rule === 'apiserver-unavailable' && one.end === null) : undefined;
+  if (gone !== undefined && shows(gone, 'nothing listens at {address}')) return gone;
   // that a program keeps ending leaves open why
   const isOpen = causes.every((one) => one?.rule === 'restart-loop' && one.namesError !== true && one.causes.length === 0);
   if (!OUTWARD.has(seen.rule) || !isOpen || seen.namesError === true) return seen;

@@ -150,7 +150,7 @@ interface Standing extends Pick<MemberNow, 'state' | 'because'> {
 function countedOnce(standing: readonly Standing[]): readonly Standing[] {
   const free = standing.filter(({ member }) => member.id === null);
   const isWell = ({ state }: Standing): boolean => state === 'healthy';
-  const allAnswer = free.length >= REPEATED && free.every(isWell);
+  const allAnswer = standing.filter(isWell).length >= REPEATED && free.every(isWell);
   // one that was missed is among those that all answer further down
   const isBack = ({ because: lost }: Standing, { because: found }: Standing): boolean =>
     allAnswer && lost !== null && lost.ref.entry === found?.ref.entry && lost.ref.offset < found.ref.offset;
@@ -186,7 +186,7 @@ function successorAt(endpoint: string, context: DerivationContext): Member | und
 const removedByHand = (context: DerivationContext): ReadonlySet<string> =>
   new Set([...context.facts(['etcdctl.done'])].flatMap(({ data }) => data.removed ?? []));
 
-/** What each member answered last, if that was about when the evidence ends; null where etcd failed as a whole later in the same session. */
+/** What each member answered last, if that was about when the evidence ends; null where it, or etcd as a whole, failed later in the same session. */
 function lastAnswers(context: DerivationContext, end: EpochMicros): ReadonlyMap<Member, Answer | null> {
   const last = new Map<Member, Answer>();
   const facts = [...context.facts(['endpoint.status', 'endpoint.health'])];
@@ -209,8 +209,13 @@ function lastAnswers(context: DerivationContext, end: EpochMicros): ReadonlyMap<
   const failures = [...context.facts(['etcd.unhealthy', 'etcdctl.failed', 'apiserver.etcd-error'])].filter(
     ({ when, data }) => when === null && failsAsWhole('reason' in data ? data.reason : data.error),
   );
-  const isOutdated = (answer: Answer): boolean => answer.when === null && failures.some((failure) => saidAfter(context, failure, answer) === true);
-  return new Map([...last].map(([member, answer]) => [member, isOutdated(answer) ? null : answer]));
+  const unanswered = [...context.facts(['etcdctl.failed'])].filter(({ data }) => SILENCE.has(causeOf(data.error)) && !isLoopback(hostOf(data.address ?? '')));
+  const isOutdated = (member: Member, answer: Answer): boolean =>
+    answer.when === null &&
+    [...failures, ...unanswered.filter(({ data }) => context.memberByText(data.address ?? '') === member)].some(
+      (failure) => saidAfter(context, failure, answer) === true,
+    );
+  return new Map([...last].map(([member, answer]) => [member, isOutdated(member, answer) ? null : answer]));
 }
 
 function stateOf(
@@ -226,7 +231,7 @@ function stateOf(
   if (down?.type === 'member.down' && down.data.planned && down.data.how === 'stopped' && context.members.length === 1)
     return { state: 'unknown', because: null };
   // one member's word yields to a check that it passed
-  const hasPassed = down?.toldBy !== undefined && answer?.type === 'endpoint.health' && answer.data.healthy && saidBelow(answer, down);
+  const hasPassed = down?.toldBy !== undefined && answer != null && answered(answer, name, context).state === 'healthy' && saidBelow(answer, down);
   if (down !== undefined && !hasPassed) return { state: 'away', because: down.evidence[0] ?? null };
   if (answer === null) return { state: 'unknown', because: null };
   if (answer !== undefined) return answered(answer, name, context);

@@ -105,7 +105,7 @@ describe('the warnings of one member', () => {
 
   it('tell that it has no leader where it lost both peers and its reads time out', async () => {
     expect(await pageOf(alone)).toMatch(
-      new RegExp(`CRITICAL.{0,24} No etcd leader, as one member sees it Now still so.* ${A} reaches too few members for a majority`),
+      new RegExp(`CRITICAL.{0,24} No etcd leader: a member reaches none of the others Now still so.* ${A} reaches too few members for a majority`),
     );
   });
 

@@ -18,7 +18,7 @@ describe('a member that stands for election in vain', () => {
 
   it('is told with how its peers are missed', async () => {
     const page = await pageOf(...ELECTIONS, missed(SECOND, '192.0.2.2', 'no route to host'), missed(THIRD, '192.0.2.3', 'no route to host'));
-    expect(page).toContain('The others may have had one');
+    expect(page).toContain('Either the others are down and the quorum is lost, or the network has cut off');
     expect(page).toContain('at the port for peers, no route led to the host');
   });
 

@@ -130,7 +130,8 @@ it('of several runs of kubeadm the last one counts, and the kubelet only waits f
 
 it('servers that lead under one id with different logs are no all-clear', async () => {
   const row = (host: number, index: number): string => `https://10.7.0.${host}:2379, 8e9e05c52164694d, 3.5.6, 32 MB, true, false, 2, ${index}, ${index}, `;
-  expect(await pageOf(row(4, 5120), row(5, 1893), row(6, 2204))).toContain('each started alone');
+  expect(await pageOf(row(4, 5120), row(5, 1893), row(6, 2204))).toContain('Each etcd server is a cluster of its own');
+  expect(await pageOf(row(4, 5120), row(5, 1893))).toContain('each started alone');
   expect(await pageOf(row(4, 5120), row(5, 5121))).not.toContain('each started alone');
 });
 

@@ -118,10 +118,10 @@ export const KUBERNETES_FACTS = {
   'apiserver.health-check': { endpoint: text, check: text, ok: flag },
   /** `runtime`: which of the container runtimes, where its line names another than containerd */
   'process.exited': { reason: error, runtime: optional(text) },
-  /** `error` null: everything succeeded; empty: the reason is in other lines */
-  'kubeadm.ended': { phase: orNull(text), error: orNull(error) },
-  /** `kubeadm reset` has deleted the data of the machine's etcd */
-  'kubeadm.erased': {},
+  /** `error` null: everything succeeded; empty: the reason is in other lines. `closes`: a run has one such line, its last */
+  'kubeadm.ended': { phase: orNull(text), error: orNull(error), closes: optional(flag) },
+  /** `kubeadm reset` has deleted the data of the machine's etcd; `manifestsOnly`: the line tells of manifests and certificates instead */
+  'kubeadm.erased': { manifestsOnly: optional(flag) },
   /** kubeadm looks at a static pod again and again, until the kubelet has taken up its new manifest */
   'kubeadm.pod-hash': { component: text, hash: text },
   /** a pod that an installer waits for; `state`: its phase, `Ready`, `RunningNotReady` or `DoesNotExist` */

@@ -58,7 +58,7 @@ export const OF_ETCD: readonly Known[] = [
   [/\bto field mismatch\b/, phrase('a member with another id answers at its address'), 'member-id'],
   [/cluster ID mismatch/i, phrase('it is of another cluster'), 'cluster-id'],
   [
-    /buffer is full.*(?:"remote-peer-active":false|peer is inactive)/,
+    /buffer is full.*(?:"remote-peer-active": ?false|peer is inactive)/,
     phrase('that peer is down or cut off, so messages to it pile up; the network is not overloaded'),
   ],
   [
@@ -195,10 +195,6 @@ export const OF_ETCD: readonly Known[] = [
   ]),
   [/exist without desired file permission/, phrase('its data directory must be open to its owner alone (chmod 700)')],
   telling('member-down', [/fileutil: file already locked/, phrase('another process holds its data directory, most likely an etcd that still runs')]),
-  telling('member-down', [
-    /hold(?:s|ing) the file lock\b|db file is flocked by another process/,
-    phrase('it waits for its database file: another etcd still holds it, or the disk is very slow'),
-  ]),
   [
     /cannot unmarshal \w+ into Go value of type (?:embed|etcdmain)\.config/,
     phrase('the file given to --config-file is not YAML: lines such as ETCD_NAME=… belong in the unit’s EnvironmentFile'),

@@ -8,7 +8,7 @@ export const KUBELET_DOWN =
 /** Why kubeadm does not go on: what its checks find, and how its phases fail. */
 export const OF_KUBEADM: readonly Known[] = [
   [
-    /JWS sign/,
+    /(?<!ConfigMap to receive a )JWS sign/,
     phrase('the cluster has not signed for this token: as a rule it has expired or was never made, else the controller manager, which signs, does not run'),
     'join-token',
   ],

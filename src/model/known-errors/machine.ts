@@ -155,6 +155,11 @@ export const OF_MACHINE: readonly Known[] = [
     (name) => phrase('the certificate does not name {name}', { name }),
     'wrong-name',
   ],
+  telling('dns-failing', [
+    /does not match any of DNSNames .*\blookup (\S+) on (\S+): .*(?:timeout|refused)/,
+    (name, server) => phrase('the name server {server} gave no answer for {name}, so that name of a peer’s certificate could not be checked', { name, server }),
+    'no-name',
+  ]),
   [/"([\w.:-]+)\\*" does not match any of DNSNames/, (name) => phrase('the certificate does not name {name}, from where it was shown', { name }), 'wrong-name'],
   [
     /certificate is (?:valid for|not valid for)|doesn't contain any IP SANs|does not match any of DNSNames|not valid for any names|certificate with CN|\bmatch(?:es)? target host name|does not match the server's certificate/,

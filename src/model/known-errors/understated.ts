@@ -8,6 +8,11 @@ export const UNDERSTATED: readonly Known[] = [
     /\bmessage (?:from \w+ )?since receiving buffer is full/,
     phrase('this member does not keep up with what its peers send: its disk or its processor is too slow'),
   ]),
+  // etcd `etcdserver/backend.go`
+  telling('member-down', [
+    /hold(?:s|ing) the file lock\b|db file is flocked by another process/,
+    phrase('it waits for its database file: another etcd still holds it, or the disk is very slow'),
+  ]),
   // CRI-O `server/utils.go`
   telling('control-plane-not-started', [
     /\bCreation of container k8s_((?:etcd|kube-(?:apiserver|controller-manager|scheduler)))_\S+ not yet finished\. Currently at stage ([a-z ]+)/,

@@ -71,7 +71,7 @@ remediation:
     when: { api: false }
   - procedure: prove-api
     when: { api: true }
-symptomOf: [cert-expired, cluster-id-mismatch]
+symptomOf: [cluster-id-mismatch]
 examples:
   fires:
     - name: an unknown authority

@@ -21,8 +21,8 @@ detect:
     - fact: { type: tls.failing, where: { reason: not-yet-valid } }
 finding:
   summary:
-    en: "[[{subject}[[ ({path})]] is valid only from {notBefore} on.]][[{count|sum} connection(s) failed because a certificate was not yet valid.]]"
-    zh: "[[{subject}[[（{path}）]] 自 {notBefore} 起才生效。]][[{count|sum} 个连接因证书尚未生效而失败。]]"
+    en: "[[{subject}[[ ({path})]] is valid only from {notBefore} on.]][[{refusal|worst}. ]][[{count|sum} connection(s) failed because a certificate was not yet valid.]]"
+    zh: "[[{subject}[[（{path}）]] 自 {notBefore} 起才生效。]][[{refusal|worst}。]][[{count|sum} 个连接因证书尚未生效而失败。]]"
   group: [nodes, foreign]
   join: 1h
 remediation:

@@ -34,15 +34,21 @@ detect:
 finding:
   titles:
     - { when: { others: commit }, is: { en: "One etcd member has no leader, while the others have one", zh: 一个 etcd 成员没有 leader，其余成员有 } }
+    - { when: { others: one }, is: { en: "No etcd leader: of two members, both are needed", zh: etcd 没有 leader：两个成员缺一不可 } }
+    - { when: { others: silent }, is: { en: "No etcd leader and no quorum: the other members do not answer", zh: etcd 没有 leader，也没有多数派：其余成员均无应答 } }
+    - { when: { others: unreached }, is: { en: "No etcd leader: a member reaches none of the others", zh: etcd 没有 leader：一个成员无法连接其余任何成员 } }
     - { when: { alone: { exists: true } }, is: { en: "No etcd leader, as one member sees it", zh: etcd 没有 leader（据单个成员所见） } }
   summary:
     en: "The cluster had no leader[[ that {alone} knew of]][[ for {duration}[[ {longer}]]]][[ (from {start})]][[, between raft terms {raftTerm} and {nextTerm}]]: {why|worst}.[[ {others} {alone}.]]"
-    zh: "[[据 {alone} 所见，]]集群[[有 {duration} [[{longer}]]]]没有 leader[[（自 {start} 起）]][[，介于 raft 任期 {raftTerm} 与 {nextTerm} 之间]]: {why|worst}。[[在没有 {alone} 的情况下，{others}。]]"
+    zh: "[[据 {alone} 所见，]]集群[[有 {duration} [[{longer}]]]]没有 leader[[（自 {start} 起）]][[，介于 raft 任期 {raftTerm} 与 {nextTerm} 之间]]: {why|worst}。[[就 {alone} 而言，{others}。]]"
   group: [cluster]
   words:
     others:
-      unknown: { en: "The others may have had one, without", zh: 其余成员可能已选出 leader }
-      commit: { en: "The others pass their health check, so they have one, without", zh: 其余成员通过了健康检查，可见它们有 leader }
+      unknown: { en: "The others may have had one, without", zh: 其余成员可能已在没有它的情况下选出 leader }
+      one: { en: "The quorum is lost: the only other member cannot lead without", zh: 多数派已丢失：唯一的另一成员没有它也无法当选 }
+      silent: { en: "The others do not answer etcdctl either: the quorum is lost and nothing can be written, unless the network has cut off only", zh: 其余成员对 etcdctl 同样无应答：除非只是它被网络隔离，否则多数派已丢失，无法写入 }
+      unreached: { en: "Either the others are down and the quorum is lost, or the network has cut off", zh: 要么其余成员已宕机、多数派丢失，要么它被网络隔离 }
+      commit: { en: "The others pass their health check, so they have one, without", zh: 其余成员通过了健康检查，可见只有它没有 leader }
     longer:
       before: { en: at least, zh: 以上 }
   join: 5s

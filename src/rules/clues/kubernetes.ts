@@ -6,8 +6,10 @@ import { startNeed } from '../../model/start-needs.ts';
 import { isOfNetworkPlugin } from '../../model/static-pods.ts';
 import { epochMicros, formatTime, HOUR } from '../../model/time.ts';
 import { isSilence } from '../../timeline/client-errors.ts';
+import { RESTART } from '../../timeline/limits.ts';
 import type { RuleContext } from '../context.ts';
 import { shortName } from '../spoken-of.ts';
+import { typedIn } from '../over/session.ts';
 import { isAbove, isAmong, isBelow, type Clue } from './clue.ts';
 
 /** What an API server asks itself before it admits an object; it passes the error on. */
@@ -28,9 +30,25 @@ export const OF_KUBERNETES: readonly Clue[] = [
       const erased = finding.rule === 'apiserver-unavailable' && causeOf(messageOf(line)) === 'refused' ? context.facts('kubeadm.erased').at(-1) : undefined;
       return erased !== undefined && isAbove(erased, finding) && context.facts('kubeadm.ended').length === 0 ? erased : undefined;
     },
-    says: phrase('Above, kubeadm reset has erased a control plane, with the data of its etcd.'),
+    says: ({ manifestsOnly }) =>
+      manifestsOnly === true
+        ? phrase('Above, kubeadm reset has erased the manifests and certificates of a machine.')
+        : phrase('Above, kubeadm reset has erased a control plane, with the data of its etcd.'),
     step: phrase('Find out what is left, another control plane or a snapshot, before kubeadm is run there again: “init” makes a new, empty cluster.'),
     command: "{shell}find / -xdev -name '*.db' -size +1M -ls",
+  },
+  {
+    find: ({ rule }, [line = ''], context) =>
+      rule === 'access-refused' &&
+      /\bUser \W*kubernetes-admin\b/.test(line) &&
+      context.facts('kubeadm.ended').length === 0 &&
+      !typedIn(context).some(({ mends }) => mends)
+        ? context.facts('cluster.aged').find(({ data }) => Number(data['age']) < RESTART)
+        : undefined,
+    title: phrase('The cluster is new, and does not know its administrator'),
+    says: phrase('kube-system has only just been made: if this cluster ran before, etcd has started on an empty data directory, and all objects are missing.'),
+    step: phrase('Look for the old data directory, and keep it as it is. Make nothing anew before it is clear where the data went.'),
+    command: "{shell}ls -ld /var/lib/etcd*; {settings} | grep -i 'data.dir'",
   },
   {
     find: ({ rule, nodes: [node = null], evidence }, [line = ''], context) =>
@@ -40,6 +58,15 @@ export const OF_KUBERNETES: readonly Clue[] = [
     says: phrase('There the API server and the controllers are one process, which ends with it.'),
     step: phrase('See in the minute before it whether the datastore was slow: no lease is renewed without it.'),
     command: "{etcdLog} | grep -iE 'slow|took too long|is locked|leaderelection lost' | tail -n 200",
+  },
+  {
+    find: ({ rule, end }, _cited, context) =>
+      rule === 'lb-all-backends-down' && end === null
+        ? context.facts('lb.server-configured').find(({ data }) => data['plainCheck'] === true && String(data['address']).endsWith(':6443'))
+        : undefined,
+    says: phrase('With “option httpchk” and no “check-ssl”, HAProxy checks in plain HTTP, which no API server answers.'),
+    step: phrase('See whether “check-ssl verify none” stands with these servers, or with their defaults.'),
+    command: "{shell}grep -nE '^ *(option httpchk|http-check|(default-)?server) ' /etc/haproxy/haproxy.cfg",
   },
   {
     // kubernetes/apiserver `pkg/server/options/serving_with_loopback.go`

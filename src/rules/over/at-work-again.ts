@@ -5,6 +5,7 @@ import { FEW_LINES } from '../../model/lines.ts';
 import type { EvidenceReader } from '../../model/ports.ts';
 import type { RuleContext, RuleFact } from '../context.ts';
 import { failedProgram } from '../programs.ts';
+import { typedIn } from './session.ts';
 
 /**
  * The line of a fact, if it stands below all that tell of a finding, in the same text. Whoever brings a whole collection asks what happened, too: there a
@@ -39,9 +40,21 @@ export function cameUpBelow(finding: Finding, context: RuleContext, reader: Evid
   return isSince ? below(fact, finding, context, reader) : undefined;
 }
 
-/** The line with which a controller takes the lease that it was denied. Its roles may lack anything else. */
+/** The program that wrote each line of a finding; null where that is not known. */
+const deniedIn = ({ evidence }: Finding, context: RuleContext): readonly (string | null)[] =>
+  evidence.map(
+    ({ ref }) =>
+      context.facts('apiserver.denied').find(({ evidence: [own] }) => own?.ref.entry === ref.entry && own.ref.offset === ref.offset)?.component ?? null,
+  );
+
+/** The line with which a controller takes the lease that it was denied, or any once its credentials were mended. Its roles may lack anything else. */
 export function ledBelow(finding: Finding, context: RuleContext, reader: EvidenceReader): EvidenceRef | undefined {
   if (finding.rule !== 'access-refused') return undefined;
-  const wasDenied = ({ data }: RuleFact): boolean => finding.evidence.every(({ ref }) => reader.text(ref)?.includes(String(data['lease'])) === true);
+  // behind a balancer, one API server may accept what another does not
+  const isUnknown = (line: string): boolean => /\bUnauthorized\b/.test(line) && typedIn(context).some(({ mends }) => mends);
+  const lines = finding.evidence.map(({ ref }) => reader.text(ref) ?? '');
+  const wasDenied = ({ data, component }: RuleFact): boolean =>
+    lines.every((line) => line.includes(String(data['lease']))) ||
+    (lines.every(isUnknown) && deniedIn(finding, context).every((program) => program === component));
   return below(context.facts('k8s-lease.acquired').findLast(wasDenied), finding, context, reader);
 }

@@ -16,7 +16,7 @@ const TURNED_AWAY: ReadonlySet<Cause | null> = new Set<Cause>(['plain-text', 'no
 const placeOf = ({ evidence: [own] }: RuleFact): EvidenceRef | undefined => own?.ref;
 
 /**
- * The health check that passes once etcdctl is given its certificates, where all that a finding cites is of the calls without them: what these printed, or
+ * The health check that passes once etcdctl is given its certificates and no http://, where all that a finding cites is of the calls without them: what these printed, or
  * what etcd logged while they tried.
  */
 export function calledRightlyBelow({ rule, evidence }: Finding, context: RuleContext, reader: EvidenceReader): EvidenceRef | undefined {
@@ -25,7 +25,7 @@ export function calledRightlyBelow({ rule, evidence }: Finding, context: RuleCon
   const inText = (type: string): readonly RuleFact[] => context.facts(type).filter((fact) => placeOf(fact)?.entry === entry);
   const offsetOf = (fact: RuleFact | undefined): number => (fact === undefined ? undefined : placeOf(fact)?.offset) ?? NaN;
   const calls = inText('etcdctl.called');
-  const isWhole = (call: RuleFact | undefined): boolean => call?.data['ca'] === true && call.data['cert'] === true;
+  const isWhole = (call: RuleFact | undefined): boolean => call?.data['ca'] === true && call.data['cert'] === true && call.data['http'] !== true;
   const isOfBareCall = (offset: number): boolean => {
     const call = calls.findLast((one) => offsetOf(one) <= offset);
     return call !== undefined && !isWhole(call);
@@ -33,7 +33,9 @@ export function calledRightlyBelow({ rule, evidence }: Finding, context: RuleCon
   const checks = inText('endpoint.health').filter((fact) => offsetOf(fact) > offsetOf(calls.at(-1)));
   const [first] = checks;
   if (first === undefined || !isWhole(calls.at(-1)) || checks.some(({ data }) => data['healthy'] !== true)) return undefined;
-  const failures = inText('etcdctl.failed').filter((fact) => isOfBareCall(offsetOf(fact)));
+  const failures = [...inText('etcdctl.failed'), ...inText('endpoint.health').filter(({ data }) => data['healthy'] !== true)].filter((fact) =>
+    isOfBareCall(offsetOf(fact)),
+  );
   const isExplained = ({ ref, at }: Citation): boolean => {
     const cause = causeOf(messageOf(reader.text(ref) ?? ''));
     if (ref.entry !== entry || !isOfBareCall(ref.offset)) return false;

@@ -7,11 +7,14 @@ import type { EvidenceReader, NumberedLine } from '../../model/ports.ts';
 import { startNeeds } from '../../model/start-needs.ts';
 import { isProof } from '../../timeline/next-step.ts';
 import type { RuleContext } from '../context.ts';
+import { commandAbove } from '../origin.ts';
 import { isUnwell } from '../said-well.ts';
 import { comesAgain, turnedBetween, type Typed } from './session.ts';
 
 /** The head of a table and a notice of old ways tell of nothing. */
 const SAYS_NOTHING = /^[^a-z]*$|^Warning: .* is deprecated\b/;
+
+const LOOK_AGAIN = phrase('See in that log whether such lines have come since the change: if none has, it has helped.');
 
 const isRisky = ({ risk }: Remediation): boolean => risk === 'medium' || risk === 'high';
 
@@ -64,12 +67,14 @@ export function changedSince(finding: Finding, typed: readonly Typed[], context:
   const risky = finding.remediation.findIndex(isRisky);
   const wait = wordsIn(lang, phrase('Stop, replace or remove nothing for this yet: see first whether the change has helped.'));
   const [proof] = finding.remediation.filter(isProof).slice(-1);
+  const isLogged = cited.every((ref) => commandAbove(ref, context)?.['log'] !== undefined);
+  const steps: readonly Remediation[] =
+    risky < 0 ? finding.remediation : [...finding.remediation.slice(0, risky), { step: wait, command: proof?.command ?? null, risk: 'none', riskNote: null }];
   return {
     ...finding,
     summary: wordsIn(lang, phrase('{before} {next}', { before: finding.summary, next })),
     counterEvidence: [...finding.counterEvidence, { ref: change, at: null, why: phrase('it was changed since') }],
     ...(check !== undefined && { mended: true }),
-    remediation:
-      risky < 0 ? finding.remediation : [...finding.remediation.slice(0, risky), { step: wait, command: proof?.command ?? null, risk: 'none', riskNote: null }],
+    remediation: check !== undefined && isLogged ? [{ step: wordsIn(lang, LOOK_AGAIN), command: null, risk: 'none', riskNote: null }, ...steps] : steps,
   };
 }

@@ -92,7 +92,9 @@ function membersAreHealthy(afterwards: Afterwards): Row | undefined {
 }
 
 /** A member passes no health check with these. */
-const OF_MEMBER: ReadonlySet<string> = new Set(['db-corruption', 'member-down', 'no-leader', 'quorum-lost', 'wal-corruption']);
+const OF_MEMBER: ReadonlySet<string> = new Set(['db-corruption', 'member-down', 'member-id-conflict', 'no-leader', 'quorum-lost', 'wal-corruption']);
+/** These pass without anybody's doing. */
+const OF_ABSENCE: ReadonlySet<string> = new Set(['member-down', 'no-leader', 'quorum-lost']);
 /** A node is not ready without them. */
 const OF_NODE: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'crio', 'k3s', 'rke2', 'kubelite']);
 
@@ -107,6 +109,10 @@ const isOfWrites = ({ evidence }: Finding, { context }: Afterwards): boolean =>
 const isWhatEtcdMet = ({ summary }: Finding, { context }: Afterwards): boolean =>
   summary.includes('/var/lib/etcd') && context.facts('etcd.disk-failed').length > 0;
 
+/** Whether a finding rests on nothing but an etcd's word that others refuse its certificate. Whose it refuses itself, no health check tells. */
+const wasRefusedByOthers = ({ rule, evidence }: Finding, { reader }: Afterwards): boolean =>
+  rule === 'tls-error' && evidence.every(({ ref }) => /\brejected connection\b.*\bremote error: tls: /.test(reader.text(ref) ?? ''));
+
 /** Whether a member ended at its start for a setting or a file, and for nothing that it holds. */
 const wasMisconfigured = ({ rule, evidence }: Finding, { reader }: Afterwards): boolean =>
   rule === 'member-down' && evidence.some(({ ref }) => /^(?:setting|file|address|program)$/.test(causeOf(messageOf(reader.text(ref) ?? '')) ?? ''));
@@ -116,6 +122,7 @@ function rowThatEnds(finding: Finding, afterwards: Afterwards): Row | undefined 
   const named = failedProgram(finding);
   const isOfMember =
     OF_MEMBER.has(rule) ||
+    wasRefusedByOthers(finding, afterwards) ||
     (rule === 'etcd-refused' && removedIn(afterwards) > 0) ||
     (rule === 'operation-failed' && title.includes('/var/lib/etcd')) ||
     (rule === 'disk-full' && (isOfWrites(finding, afterwards) || isWhatEtcdMet(finding, afterwards)));
@@ -131,22 +138,34 @@ function rowThatEnds(finding: Finding, afterwards: Afterwards): Row | undefined 
 
 /**
  * Where a session goes on to change something, and then asks the very thing that a finding is about, which is well: a unit that has stayed up, a node that is
- * ready, members that pass their health check.
+ * ready, members that pass their health check. That all of them pass it ends an absence without any change.
  */
 export function checkedAfterwards(finding: Finding, typed: readonly Typed[], context: RuleContext, reader: EvidenceReader): EvidenceRef | undefined {
   const cited = finding.evidence.map(({ ref }) => ref);
   const change = typed.find(({ ref, changes }) => changes && cited.every(({ entry, offset }) => entry === ref.entry && offset < ref.offset));
   const [first] = cited;
-  if (change === undefined || first === undefined) return undefined;
+  if (first === undefined) return undefined;
+  const since = change?.ref.offset ?? (OF_ABSENCE.has(finding.rule) && finding.certainty === 'reported' ? nextCommand(cited, context) : undefined);
+  if (since === undefined) return undefined;
   const rows = (type: FactType): readonly Row[] =>
     context
       .facts(type)
       .flatMap(({ data, evidence: [own] }) =>
-        own?.ref.entry === first.entry && own.ref.offset > change.ref.offset ? { data, ref: own.ref, command: typedAbove(own.ref, typed) } : [],
+        own?.ref.entry === first.entry && own.ref.offset > since ? { data, ref: own.ref, command: typedAbove(own.ref, typed) } : [],
       )
       .toSorted((a, b) => a.ref.offset - b.ref.offset);
   // a member that nothing names is called after its program
   const named = finding.nodes.filter((node) => node !== 'etcd');
   const machines = (named.length > 0 ? named : cited.flatMap((ref) => typedAbove(ref, typed)?.host ?? [])).map(short);
-  return rowThatEnds(finding, { rows, machines, context, reader })?.ref;
+  const afterwards = { rows, machines, context, reader };
+  if (change !== undefined) return rowThatEnds(finding, afterwards)?.ref;
+  // on one machine, the others may be missed still
+  return rows('endpoint.health').length >= REPEATED ? membersAreHealthy(afterwards)?.ref : undefined;
 }
+
+/** Where the first command below these lines begins. Only in a session was what stands further down asked later. */
+const nextCommand = (cited: readonly EvidenceRef[], context: RuleContext): number | undefined =>
+  context
+    .facts('command.given')
+    .flatMap(({ evidence: [own] }) => own?.ref ?? [])
+    .find((ref) => cited.every(({ entry, offset }) => entry === ref.entry && offset < ref.offset))?.offset;

@@ -22,10 +22,11 @@ import { readyBelow, startedBelow, wellBelow } from './well-below.ts';
 
 const MENDED = phrase('That is over: after a change, the check that had failed passes.');
 const CHECKED = phrase('That is over: after a change, a check shows it well.');
+const PASSES = phrase('That is over: further down, all members pass their check.');
 const WRITTEN = phrase('That is over: further down, a write goes through.');
 const APPROVED = phrase('That is over: further down, it is approved.');
 const SET_UP = phrase('That is over: further down, kubeadm finishes on that machine.');
-const CALLED = phrase('That came of calling etcdctl without its certificates: with them, further down, etcd is healthy.');
+const CALLED = phrase('That came of calling etcdctl without its certificates, or without TLS: called rightly, further down, etcd is healthy.');
 const ANSWERED = phrase('That is over: further down, kubectl is answered.');
 const FURTHER = phrase('That is over: further down, kubectl gets as far as the API server.');
 
@@ -110,7 +111,7 @@ export class Outdated {
     yield [[runningLater(finding, context, reader)], SHOWN_LATER];
     yield [[setUpBelow(finding, this.typed, context, reader)], SET_UP];
     yield [lastRows(finding, context, reader), SHOWN_LATER];
-    yield [[checkedAfterwards(finding, this.typed, context, reader)], CHECKED];
+    yield [[checkedAfterwards(finding, this.typed, context, reader)], this.typed.some(({ changes }) => changes) ? CHECKED : PASSES];
     yield [[this.answerTo(validBelow(finding, this.typed, context, reader))], CHECKED];
     yield [[calledRightlyBelow(finding, context, reader)], CALLED];
     yield [[writtenBelow(finding, this.typed)], WRITTEN];

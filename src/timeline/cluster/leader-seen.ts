@@ -77,7 +77,8 @@ export const leaderSeenDerivation = defineDerivation({
       if (context.derived.some((one) => one.type === 'cluster.leaderless' && one.to === null && one.data.cluster === cluster)) continue;
       // that a member does not lead says something only where all were asked, and none does; one alone that follows has others that nobody named
       const none = members.length > 1 && members.every((m) => seen.some((s) => s.member === m)) && !seen.some((s) => s.leader === true);
-      const sights = seen.filter((s) => s.leader !== null || none);
+      // where one says that it has none, those who only do not lead may have been asked at a better time
+      const sights = seen.filter((s) => s.leader !== null || (none && !isSaidBelow(s, seen, context)));
       const latest = latestOf(context, sights);
       const without = [...latest.values()].filter((s) => !s.leader && !commitsSince(s, context));
       const silent = members.filter((m) => !latest.has(m) && context.downs.some((d) => d.data.ongoing && d.data.member === m.name));
@@ -309,6 +310,12 @@ function gatherSights(context: DerivationContext): readonly Sight[] {
     sights.push({ member, leader, when: fact.when, fact, citation: context.cite(fact, why) });
   }
   return sights;
+}
+
+/** Whether a member says that it has no leader in the answer to a later command. */
+function isSaidBelow({ fact }: Sight, seen: readonly Sight[], context: DerivationContext): boolean {
+  const typed = [...context.facts(['command.typed'])].filter(({ ref }) => ref.entry === fact.ref.entry && ref.offset > fact.ref.offset);
+  return seen.some((one) => one.leader === false && typed.some(({ ref }) => ref.entry === one.fact.ref.entry && ref.offset < one.fact.ref.offset));
 }
 
 /** Each member's last answer; if nothing tells which that is, one with a leader outweighs one without. */

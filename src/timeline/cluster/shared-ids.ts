@@ -54,15 +54,20 @@ function eachAlone(context: DerivationContext): void {
     const said = { hosts, id: first.data.member };
     // rows of one table are of one moment
     const rows = answers.map(({ ref }) => ref.line ?? NaN);
-    const isShown = maxOf(rows) - minOf(rows) < rows.length && new Set(answers.map(({ data }) => data.raftTerm)).size > 1;
-    const because = isShown
+    const isOneTable = maxOf(rows) - minOf(rows) < rows.length;
+    const hasTerms = isOneTable && new Set(answers.map(({ data }) => data.raftTerm)).size > 1;
+    // a machine may have two addresses
+    const isShown = hasTerms || (isOneTable && hosts.length > 2 && first.data.member === DEFAULT_ID);
+    const because = hasTerms
       ? phrase('{hosts} all lead under the id {id}, in different raft terms: each was started without the others in its --initial-cluster', said)
-      : isApart
-        ? phrase('whether {hosts} are one cluster: all lead under the id {id}, with different logs, as servers do that were each started alone', said)
-        : phrase(
-            'whether {hosts} are one cluster: all lead under the id {id}, which every server gets that is started or restored without --initial-cluster',
-            said,
-          );
+      : isShown
+        ? phrase('{hosts} all lead under the id {id}, which every server gets that is started or restored without --initial-cluster', said)
+        : isApart
+          ? phrase('whether {hosts} are one cluster: all lead under the id {id}, with different logs, as servers do that were each started alone', said)
+          : phrase(
+              'whether {hosts} are one cluster: all lead under the id {id}, which every server gets that is started or restored without --initial-cluster',
+              said,
+            );
     const evidence = answers.map((fact) => context.cite(fact, phrase('{member} answers', { member: hostOf(fact.data.endpoint) })));
     context.undecided('split-brain-etcd', because, [], {
       from: null,

@@ -3,6 +3,7 @@ import { maxOf } from '../../model/extremes.ts';
 import { phrase, type Phrase } from '../../model/phrases.ts';
 import type { DerivationContext, TimedFact } from '../derivation.ts';
 import { groupBy } from '../group.ts';
+import { matchRounded } from '../identity/rounded.ts';
 import { MANY } from '../limits.ts';
 
 type Status = TimedFact<'endpoint.status'>;
@@ -57,8 +58,8 @@ export function* strangersAmongEndpoints(context: DerivationContext): Iterable<D
     // a table has no revisions, but each of them took a raft entry
     const heldBy = (side: readonly Status[]): number => maxOf(side.map((status) => status.data.revision ?? entriesOf(status)));
     const more = minority.length > 0 && heldBy(away) > heldBy(home) ? ({ holdsMore: 'revision' } as const) : {};
-    const { cluster: local, raftTerm } = one.data;
-    const { cluster: remote, raftTerm: otherTerm } = other.data;
+    const [local = null, remote = null] = asLogged([one.data.cluster, other.data.cluster], context);
+    const [{ raftTerm }, { raftTerm: otherTerm }] = [one.data, other.data];
     yield {
       type: 'cluster.id-mismatch',
       from: one.when,
@@ -68,6 +69,13 @@ export function* strangersAmongEndpoints(context: DerivationContext): Iterable<D
       evidence: [one, other].map((status) => context.cite(status, said(status, context))),
     };
   }
+}
+
+/** Cluster ids that went through `jq`, as a log has them. */
+function asLogged(ids: readonly Status['data']['cluster'][], context: DerivationContext): typeof ids {
+  const logged = [...context.facts(['peer.cluster-id-mismatch'])].flatMap(({ data }) => [data.local, data.remote]);
+  const matches = matchRounded([...ids, ...logged].filter((id) => id !== null));
+  return ids.map((id) => matches.find(({ rounded }) => rounded === id)?.known ?? id);
 }
 
 function said({ data: { member, raftTerm, isLeader } }: Status, context: DerivationContext): Phrase {

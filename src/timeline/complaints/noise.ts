@@ -1,6 +1,6 @@
 import type { Component } from '../../model/bundle.ts';
 import type { ComplaintSentence, KnownNoise } from '../../model/complaint.ts';
-import { causeOf, errorIn, isTls, meets, type Cause } from '../../model/error-words.ts';
+import { causeOf, errorIn, isTls, isUnderstated, meets, type Cause } from '../../model/error-words.ts';
 import { matchesOf } from '../../model/sieve.ts';
 import type { Occasion } from './disturbances.ts';
 import { ONE_TASK, REPEATED, SAID_AGAIN } from '../limits.ts';
@@ -68,6 +68,8 @@ export function noiseAbout({ text, gives }: ComplaintSentence, component: Compon
       (one.tellsNothing !== true || gives.length === 0) &&
       (said.includes(one) || (one.causes !== undefined && meets(text, ...one.causes))),
   );
+  // the level of what a program understates says nothing
+  if (about.length > 0 && isUnderstated(text)) return about.filter((one) => one.mild !== true);
   const cause = about.length === 0 ? null : causeOf(text);
   const holdsStill = (one: NoiseEntry): boolean => one.despite === cause || one.unspecific === true || one.wentOn === true;
   if (GRAVE.has(cause)) return about.filter(holdsStill);

@@ -65,12 +65,15 @@ function unchangedPod(context: DerivationContext, { ref, data }: TimedFact<'kube
 /** Each run announces the errors of its checks once. */
 const announces = ({ data }: TimedFact<'kubeadm.ended'>): boolean => data.phase === 'preflight' && /^$|errors(?: occurred)?:\s*$/.test(data.error ?? '');
 
+const endsItsChecks = (fact: TimedFact<'kubeadm.ended'>): boolean => fact.data.closes === true && fact.data.phase === 'preflight' && errorOf(fact) !== '';
+
 /** The phases that a run comes to only when it has passed its checks. */
 const AFTER_CHECKS = /^(?:certs|kubeconfig|control-plane|check-etcd|etcd|kubelet-|wait-control-plane|upload-|mark-|addon)/;
 
 function isAnotherRun(fact: TimedFact<'kubeadm.ended'>, before: readonly TimedFact<'kubeadm.ended'>[]): boolean {
   if (before.every((one) => errorOf(one) === '')) return false;
   if (announces(fact)) return before.some(announces) || before.every(({ data }) => data.phase === 'preflight');
+  if (before.slice(-1).some((one) => [one, fact].every(endsItsChecks) && kindOf(errorOf(one)) !== kindOf(errorOf(fact)))) return true;
   return AFTER_CHECKS.test(fact.data.phase ?? '') && before.some(({ data }) => data.phase === 'preflight');
 }
 

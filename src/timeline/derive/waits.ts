@@ -19,9 +19,13 @@ export const waitsDerivation = defineDerivation({
     const isNew = justStarted(context);
     const served = new Map(Array.from(context.facts(['etcd.serving']), (fact) => [fact.source, fact]));
     const checks = [...context.facts(['endpoint.health'])];
+    const bootstrapped = [
+      ...checks.filter(({ data }) => data.healthy),
+      ...[...context.facts(['start.waits'])].filter(({ data }) => data.for === 'bootstrap' && data.over),
+    ];
     /** its etcd has answered since; or a moment before, and the API server is next */
     const getsOn = (wait: TimedFact<'start.waits'>): boolean => {
-      if (wait.data.for === 'bootstrap') return checks.some((check) => check.data.healthy && saidAfter(context, check, wait) === true);
+      if (wait.data.for === 'bootstrap') return bootstrapped.some((one) => saidAfter(context, one, wait) === true);
       const answer = served.get(wait.source);
       if (answer === undefined) return false;
       return wait.data.for === 'etcd' ? saidAfter(context, answer, wait) === true : (wait.when ?? 0) - (answer.when ?? 0) < RESTART;

@@ -109,7 +109,7 @@ function* poolsEmpty(context: DerivationContext): Generator<AllDown> {
       }
       const evidence = [context.cite(fact, phrase('no server left in {backend}', { backend }))];
       const atStart = when !== null && when - (started.get(node) ?? -Infinity) <= SAID_AGAIN;
-      open.set(key, { atStart, backend, last: fact, pool: { from: when, nodes: context.nodesOfFact(fact), evidence } });
+      open.set(key, { atStart, backend, last: fact, pool: { from: when, nodes: context.nodesOfFact(fact).filter((one) => one !== 'localhost'), evidence } });
     }
   }
   // who says it of each request says nothing when a server is back

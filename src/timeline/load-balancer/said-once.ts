@@ -10,9 +10,12 @@ export function saidOnce<Type extends FactType>(context: DerivationContext, type
   const facts = [...context.facts(types)];
   const changes = facts.filter(({ type, data }) => type === 'lb.server-state' || (type === 'lb.backend-empty' && !('asked' in data)));
   const dated = new Set(changes.filter(({ when }) => when !== null).map(keyOf));
-  const times = new Map(changes.map((fact) => [`${keyOf(fact)} ${fact.ref.line}`, fact.when ?? -Infinity]));
-  const isCopy = (fact: TimedFact<Type>): boolean =>
-    fact.when === null ? dated.has(keyOf(fact)) : (times.get(`${keyOf(fact)} ${(fact.ref.line ?? NaN) + 1}`) ?? -Infinity) > fact.when;
+  const inLine = new Map(changes.map((fact) => [`${keyOf(fact)} ${fact.ref.line}`, fact]));
+  const isCopy = (fact: TimedFact<Type>): boolean => {
+    if (fact.when === null) return dated.has(keyOf(fact));
+    const next = inLine.get(`${keyOf(fact)} ${(fact.ref.line ?? NaN) + 1}`);
+    return (next?.when ?? -Infinity) > fact.when || (next?.when === fact.when && next.source !== fact.source);
+  };
   const copies = new Set(changes.filter(isCopy));
   return facts.filter((fact) => !copies.has(fact));
 }

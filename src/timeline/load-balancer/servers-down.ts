@@ -140,15 +140,17 @@ export function* serversDown(context: DerivationContext): Generator<Derived<'lb.
   for (const fact of context.facts(['lb.server-stat'])) {
     const { backend, server, status, lastChangeSeconds } = fact.data;
     const asked = fact.when ?? context.collectedAt;
-    if (!status.startsWith('UP') || lastChangeSeconds === null || asked === null) continue;
-    const to = (asked - lastChangeSeconds * SECOND) as EpochMicros;
+    if (!status.startsWith('UP')) continue;
+    const to = lastChangeSeconds === null || asked === null ? null : ((asked - lastChangeSeconds * SECOND) as EpochMicros);
     // a file with the answer need not name the machine that was asked
     const meant = [...open].filter(
       ([key, down]) => key.endsWith(` ${backend}/${server}`) && (fact.node === null || down.seenBy.length === 0 || down.seenBy.includes(fact.node)),
     );
     const [[key, down] = []] = meant;
-    if (key !== undefined && meant.length === 1 && to >= (down?.from ?? -Infinity))
-      yield* close(key, to, context.cite(fact, phrase('{server} is UP since then', { server })));
+    if (key === undefined || down === undefined || meant.length > 1) continue;
+    if (to !== null && to >= (down.from ?? -Infinity)) yield* close(key, to, context.cite(fact, phrase('{server} is UP since then', { server })));
+    else if (to === null && down.evidence.every(({ ref }) => ref.entry === fact.ref.entry && ref.offset < fact.ref.offset))
+      yield* close(key, null, context.cite(fact, phrase('{server} UP again', { server })));
   }
   for (const key of Array.from(open.keys())) yield* close(key, null);
 }

@@ -37,6 +37,8 @@ export interface AtCollection {
   readonly silent: ReadonlyMap<Member, readonly Failure[]>;
   /** members at whose address nothing listened when they were last asked */
   readonly refused: readonly Member[];
+  /** members that were not reached when they were last asked, in whatever way */
+  readonly missed: readonly Member[];
   /** endpoints where nothing listens and no member is known, if others answered */
   readonly strangers: ReadonlyMap<string, readonly Failure[]>;
 }
@@ -110,6 +112,11 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
   if (leaveNoMajority(missing.size, identity))
     for (const [member, list] of silent) if (list.some(({ data }) => UNHEALTHY.test(data.error ?? ''))) silent.delete(member);
   const order = (member: Member, fact: TimedFact) => (answered.get(member) ?? []).map((answer) => saidAfter(known, answer, fact));
+  const failedWith = (fits: (error: string) => boolean): readonly Member[] =>
+    [...failures].flatMap(([member, list]) => {
+      const last = silent.get(member) ?? (answered.size === 0 && member.removedAt === null ? list : []);
+      return last.some(({ data }) => fits(data.error ?? '')) ? member : [];
+    });
   return {
     answeredAfter: (member, fact) => order(member, fact).includes(true),
     mayHaveAnswered: (member, fact) => order(member, fact).includes(null),
@@ -118,10 +125,8 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
     commitOf: (member) => answered.get(member)?.findLast((one) => one.type === 'endpoint.health' && one.data.took !== null),
     leaderOf: (raftTerm) => leaders.get(raftTerm) ?? null,
     silent,
-    refused: [...failures].flatMap(([member, list]) => {
-      const last = silent.get(member) ?? (answered.size === 0 && member.removedAt === null ? list : []);
-      return last.some(({ data }) => isRefused(data.error ?? '')) ? member : [];
-    }),
+    refused: failedWith(isRefused),
+    missed: failedWith(isSilence),
     strangers: answered.size === 0 ? new Map() : strangers,
   };
 }

@@ -152,9 +152,28 @@ function goneFrom(
 
 /** A health check that another member passed, and this one failed, while it had no leader: the others then have one. */
 function committedWithout({ member }: Voice, { from }: LeaderlessStretch, { atCollection }: Voices): TimedFact | undefined {
-  const failed = atCollection.silent.get(member)?.findLast(({ when }) => when !== null && when >= from);
+  // its log names it by its id, and a check by its address
+  const [own] = atCollection.silent.has(member) ? [member] : [...atCollection.silent.keys()].filter(({ id }) => id === null && atCollection.silent.size === 1);
+  const failed = own === undefined ? undefined : atCollection.silent.get(own)?.findLast(({ when }) => when !== null && when >= from);
   const passed = failed === undefined ? [] : atCollection.answering.flatMap((one) => (one === member ? [] : (atCollection.commitOf(one) ?? [])));
   return passed.find(({ ref }) => ref.entry === failed?.ref.entry && Math.abs((ref.line ?? Infinity) - (failed.ref.line ?? 0)) <= MANY);
+}
+
+/** What else shows how the others stand while a member has no leader: they are too few to have one, or they are not reached by a client either, or by it. */
+function ofOthers(
+  { member, asked, roles }: Voice,
+  { from, to }: LeaderlessStretch,
+  { members }: Side,
+  { links, atCollection }: Voices,
+): Leaderless['data']['others'] {
+  const peers = members.filter((one) => one !== member && one.id !== null);
+  if (to !== null || peers.length === 0) return undefined;
+  // one round of requests may be cut, and a search for one peer's id shows no other
+  const areRoundsWhole = [...within(asked, from, Infinity, atOf)].length > 1 && roles.filter(({ role, at }) => role === 'candidate' && at >= from).length > 1;
+  if (peers.length === 1) return areRoundsWhole ? 'one' : undefined;
+  const lost = new Set(links.ofObserver(member).flatMap((link) => (link.to === null ? [link.peer] : [])));
+  if (atCollection.missed.filter((one) => one !== member).length >= peers.length) return 'silent';
+  return peers.every((one) => lost.has(one)) && atCollection.answering.every((one) => one === member) ? 'unreached' : undefined;
 }
 
 /** What one member tells of a stretch, where the others are silent; null if that may be an ordinary election. */
@@ -172,6 +191,7 @@ export function asOneTells(voice: Voice, stretch: LeaderlessStretch, side: Side,
   const mayLead = names.length === 0 || side.members.length - 1 - names.length >= quorum;
   const { name } = voice.member;
   const committed = to === null && gone === null ? committedWithout(voice, stretch, voices) : undefined;
+  const others = committed === undefined ? (ofOthers(voice, stretch, side, voices) ?? (mayLead ? 'unknown' : null)) : 'commit';
   return {
     type: 'cluster.leaderless',
     from,
@@ -191,7 +211,7 @@ export function asOneTells(voice: Voice, stretch: LeaderlessStretch, side: Side,
       raftTerm: lastAtOrBefore(voice.leaders, from, atOf)?.raftTerm ?? null,
       nextTerm: null,
       members: [name],
-      ...(gone === null ? { alone: name, ...(committed === undefined ? mayLead && { others: 'unknown' } : { others: 'commit' }) } : {}),
+      ...(gone === null ? { alone: name, ...(others === null ? {} : { others }) } : {}),
       why: gone ?? own,
     },
     evidence: [

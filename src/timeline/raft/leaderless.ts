@@ -283,9 +283,14 @@ function deposed(ended: Reign | undefined, voices: Voices): Phrase | null {
 function whyNobodyWins(lasts: boolean, { members }: Side, voices: Voices): Phrase {
   const heard = members.filter((m) => voices.of(m) !== null).map((m) => m.name);
   const silent = members.filter((m) => voices.of(m) === null).map((m) => m.name);
-  return lasts && heard.length === 1 && silent.length > 0
-    ? phrase('{member} asks {others} for votes, and gets no majority', { member: heard, others: silent })
-    : phrase('no member led that most members followed');
+  if (!lasts || heard.length !== 1 || silent.length === 0) return phrase('no member led that most members followed');
+  const [voice] = members.flatMap((m) => voices.of(m) ?? []);
+  const since = (voice?.asked.at(-1)?.at ?? Infinity) - HICCUP;
+  const mute = members.filter((m) => m.id !== null && voices.of(m) === null && (voice?.heard.get(m.id)?.at(-1)?.at ?? -Infinity) < since).map((m) => m.name);
+  // that one answers shows that the log has the answers
+  return mute.length > 0 && mute.length < silent.length
+    ? phrase('{member} asks for votes, and gets no majority without {others}, from which no answer comes', { member: heard, others: mute })
+    : phrase('{member} asks {others} for votes, and gets no majority', { member: heard, others: silent });
 }
 
 /** What one member logs, if too little is known about the others. If they elected a leader without it meanwhile, only this member had none. */

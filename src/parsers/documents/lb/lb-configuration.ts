@@ -9,8 +9,8 @@ function isHaproxy(head: string): boolean {
   );
 }
 
-/** A pool cut out of the file. */
-const isPool = (head: string): boolean => /^\s*(?:backend|listen)\s+\S+\s*\n/.test(head) && /^[ \t]+server\s+\S+\s+\S+:\d+/m.test(head);
+/** A pool cut out of the file, perhaps with the end of the section above it. */
+const isPool = (head: string): boolean => /^(?:[ \t]+[a-z].*\n){0,4}\s*(?:backend|listen)\s+\S+\s*\n/.test(head) && /^[ \t]+server\s+\S+\s+\S+:\d+/m.test(head);
 
 /** What `grep server` leaves of the file: no name of a pool, and perhaps numbers of lines. */
 const isGrepped = (head: string): boolean =>
@@ -40,6 +40,9 @@ export const lbConfiguration = defineParser({
     let defaults = !document.lines.some(({ text }) => /^(?:global|defaults)\b/.test(text));
     let checked = defaults;
     let backend: string | null = isGrepped(document.text) ? '' : null;
+    // TLS may be asked for in several places
+    const mayUseTls = /^[ \t]*(?:\d+[:-]\s*)?(?:(?:default-)?server|http-check)\b[^#\n]*\bssl\b/m.test(document.text);
+    let asksForPage = false;
     for (const { text, line } of document.lines) {
       const words = text.replace(/^\d+[:-]|(?:^|\s)#.*$/g, '').trim();
       const section = SECTION.exec(words);
@@ -49,8 +52,10 @@ export const lbConfiguration = defineParser({
         if (kind === 'defaults') defaults = false;
         backend = kind === 'backend' || kind === 'listen' ? name : null;
         checked = defaults;
+        asksForPage = false;
         continue;
       }
+      asksForPage ||= /^option\s+httpchk\b/.test(words);
       const told = words.startsWith('default-server') ? CHECK.exec(words) : null;
       if (told !== null) {
         checked = told[1] === undefined;
@@ -62,7 +67,8 @@ export const lbConfiguration = defineParser({
       const own = CHECK.exec(options);
       // a server that tracks another one's checks, or has an agent check, is monitored too
       const looked = own === null ? checked || /(?:^|\s)(?:track\s|agent-check(?:\s|$))/.test(options) : own[1] === undefined;
-      emitter.fact('lb.server-configured', { backend, server, address, checked: looked }, line);
+      const plain = looked && asksForPage && !mayUseTls ? { plainCheck: true } : {};
+      emitter.fact('lb.server-configured', { backend, server, address, checked: looked, ...plain }, line);
     }
   },
 });

@@ -35,6 +35,7 @@ export const talosHealth = defineParser({
       if (name !== undefined) {
         sink.read?.(line);
         check = name;
+        if (name === 'etcd to be healthy' && state === 'OK') emitter.fact('start.waits', { for: 'bootstrap', over: true }, line);
         failures = state === '...' || state === 'OK' || state.endsWith('occurred:') ? [] : [{ line, node: null, text: state }];
         continue;
       }

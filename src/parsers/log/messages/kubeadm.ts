@@ -55,7 +55,7 @@ export const kubeadmMessages = defineMessages([
       },
       { version: 'kubeadm 1.30', line: 'error execution phase preflight: [preflight] Some fatal errors occurred:' },
     ],
-    read: (m, emit) => emit('kubeadm.ended', { phase: m.str('phase'), error: m.str('error') ?? '' }),
+    read: (m, emit) => emit('kubeadm.ended', { phase: m.str('phase'), error: m.str('error') ?? '', closes: true }),
   },
   {
     // upstream: `cmd/kubeadm/app/phases/upgrade/staticpods.go`
@@ -177,6 +177,14 @@ export const kubeadmMessages = defineMessages([
       { version: 'kubeadm 1.32', component: 'other', line: '[reset] Deleted contents of the etcd data directory: /var/lib/etcd' },
     ],
     read: (_m, emit) => emit('kubeadm.erased', {}),
+  },
+  {
+    id: 'kubeadm: the manifests are erased',
+    text: /^\[reset\] [Dd]eleting contents of config directories: \[\/etc\/kubernetes\/manifests\b/,
+    samples: [
+      { version: 'kubeadm 1.23', component: 'other', line: '[reset] Deleting contents of config directories: [/etc/kubernetes/manifests /etc/kubernetes/pki]' },
+    ],
+    read: (_m, emit) => emit('kubeadm.erased', { manifestsOnly: true }),
   },
   {
     id: 'kubeadm: finished',

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { pages } from './support/page-of.ts';
+
+const page = pages();
+const [OWN, SECOND, THIRD] = ['a1b2c3d4e5f60001', 'a1b2c3d4e5f60002', 'a1b2c3d4e5f60003'];
+const at = (second: number, text: string): string => `2026-03-04 05:06:${String(second).padStart(2, '0')}.000000 ${text}`;
+const elections = (...peers: readonly string[]): readonly string[] =>
+  [7, 8, 9, 10].flatMap((term, n) => [
+    at(2 * n + 1, `I | raft: ${OWN} became candidate at term ${term}`),
+    ...peers.map((peer) => at(2 * n + 1, `I | raft: ${OWN} [logterm: 2, index: 68] sent MsgVote request to ${peer} at term ${term}`)),
+  ]);
+const missed = [SECOND, THIRD].map((peer, n) =>
+  at(8, `W | rafthttp: health check for peer ${peer} could not connect: dial tcp 192.0.2.${n + 2}:2380: i/o timeout`),
+);
+const LOG = ['root@barn-1:~# tail /var/log/etcd.log', ...elections(SECOND, THIRD), ...missed];
+const warned = (host: number): string =>
+  `{"level":"warn","ts":"2026-03-04T05:06:12.000Z","caller":"clientv3/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"endpoint://client-1/192.0.2.${host}:2379","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = context deadline exceeded"}`;
+const status = (id: string, leads: boolean, term: number, errors = ''): string =>
+  `127.0.0.1:2379, ${id}, 3.5.9, 1.2 MB, ${leads}, false, ${term}, 340, 340, ${errors}`;
+
+describe('a member without a leader is told with what shows how the others stand', () => {
+  it('nothing: they may have one', async () => {
+    expect(await page(...elections(SECOND, THIRD))).toMatch(/as one member sees it.*The others may have had one/);
+  });
+
+  it('they do not answer a client either', async () => {
+    const asked = [2, 3].map((host) => `Failed to get the status of endpoint http://192.0.2.${host}:2379 (context deadline exceeded)`);
+    const own = `http://192.0.2.1:2379, ${OWN}, 3.4.23, 20 kB, false, false, 2, 68, 68, etcdserver: no leader`;
+    expect(await page('root@barn-1:~# etcdctl endpoint status', ...asked, own, ...LOG)).toMatch(/CRITICAL.{0,24} No etcd leader and no quorum/);
+  });
+
+  it('they pass the check that one address fails', async () => {
+    const well = [2, 3].map((host) => `http://192.0.2.${host}:2379 is healthy: successfully committed proposal: took = 4.6ms`);
+    const ill = 'http://192.0.2.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded';
+    const told = await page(...LOG, 'root@barn-2:~# etcdctl endpoint health', warned(1), ...well, ill);
+    expect(told).toContain('One etcd member has no leader, while the others have one');
+    expect(told).not.toContain('quorum is lost');
+  });
+
+  it('there is only one, unless the log was searched for that', async () => {
+    const listed = [`${OWN}, started, barn-1, http://192.0.2.1:2380, http://192.0.2.1:2379, false`, `${SECOND}, unstarted, , http://192.0.2.2:2380, , false`];
+    const log = elections(SECOND).slice(4);
+    expect(await page('root@barn-1:~# tail /var/log/etcd.log', ...log, 'root@barn-1:~# etcdctl member list', ...listed)).toContain(
+      'of two members, both are needed',
+    );
+    expect(await page(...elections(SECOND).filter((line) => line.includes(SECOND)))).not.toContain('of two members');
+  });
+});
+
+describe('an answer further up', () => {
+  it('that a member does not lead is not that it has no leader', async () => {
+    const told = await page(
+      'root@barn-1:~# etcdctl move-leader a1b2c3d4e5f60002',
+      `Leadership transferred from ${OWN} to ${SECOND}`,
+      'root@barn-1:~# etcdctl endpoint status',
+      status(OWN, false, 7),
+      'root@barn-2:~# etcdctl endpoint status',
+      status(SECOND, false, 7, 'etcdserver: no leader'),
+    );
+    expect(told).toContain(': barn-2 knew no leader');
+  });
+
+  it('does not make a member healthy that is silent below', async () => {
+    const rows = [status(OWN, true, 7).replace('127.0.0.1', '192.0.2.1'), status(SECOND, false, 7).replace('127.0.0.1', '192.0.2.2')];
+    expect(await page(...rows)).toContain('2 of 2 members healthy');
+    expect(await page(...rows, warned(2), 'Error: context deadline exceeded')).not.toContain('2 of 2 members healthy');
+  });
+});
+
+it('of the members that are asked for votes, those that give no answer are named', async () => {
+  const FOURTH = 'a1b2c3d4e5f60004';
+  const answer = (second: number, term: number): string => at(second, `I | raft: ${OWN} received MsgVoteResp from ${SECOND} at term ${term}`);
+  const rounds = elections(SECOND, THIRD, FOURTH).flatMap((line, n) => (n % 4 === 3 ? [line, answer((n - 1) / 2, (n + 25) / 4)] : line));
+  expect(await page(...rounds)).toContain(`gets no majority without ${THIRD}, ${FOURTH}, from which no answer comes`);
+});
