@@ -216,6 +216,8 @@ export const DERIVED = {
   'member.missed': { member: memberName, missed: duration },
   /** endpoints that failed a check, and passed it later */
   'member.failed-at-first': { endpoints: list(text), met: orNull(error) },
+  /** endpoints that fail a check made on `asker`, and pass it on `other`, while nothing is changed */
+  'member.fails-from': { unreached: list(text), asker: text, other: text },
   /** members that refused an API server one after the other; `longest`: of one of them; `once`: the only one */
   'member.in-turn': { turns: optional(list(text)), longest: duration, once: optional(text) },
   /** an excerpt of its log ends after it was told to stop */

@@ -109,9 +109,9 @@ export const FAULT_PHRASES = {
   'The API server does not reach its webhook for authorization': 'API server 无法访问其鉴权 webhook',
   'A client waits for its certificate': '客户端在等待其证书',
   'These fingerprints differ: if both are of the authority, there are two of that name.': '这些指纹不同：若两者都属于 CA，则存在两个同名的 CA。',
-  'Find out which of the two the cluster uses; whoever holds the other needs that one, and nothing has to be renewed.':
-    '确认集群使用的是哪一个；持有另一个的一方需要换成它，无需续期任何证书。',
-  'These checksums differ: if both are of that snapshot, it was damaged in copying.': '这些校验和不同：若两者都属于该快照，则它是在复制时损坏的。',
+  'Find out which of the two the cluster uses: whoever holds the other needs that one, and certificates that it has signed.':
+    '确认集群使用的是哪一个：持有另一个的一方需要换成它，以及由它签发的证书。',
+  'These checksums of one name differ: most likely the file was damaged in copying.': '同名文件的校验和不同：该文件很可能在复制时损坏。',
   'Copy the original again and compare the checksums before the restore. Do not use --skip-hash-check on this copy.':
     '重新复制原文件，并在恢复前比对校验和。不要对这份副本使用 --skip-hash-check。',
   'kubectl is turned away in the same text, though admin.conf is valid: most likely it reads an old copy (~/.kube/config).':
@@ -124,8 +124,8 @@ export const FAULT_PHRASES = {
   'See whether {program} has been started since the renewal: it needs that, and no new certificate.':
     '查看 {program} 在续期后是否重启过：它需要的是重启，而非新证书。',
   'Above, kubeadm reset has erased the manifests and certificates of a machine.': '上文中 kubeadm reset 已清除某台机器的清单与证书。',
-  'That flag removes all other members: each has to be added again, and started without its old data.':
-    '该参数会移除其他所有成员：它们须重新添加，并在不带旧数据的情况下启动。',
+  'That flag removes all other members: they come back only as new ones. Keep their data, which may be newer.':
+    '该参数会移除其他所有成员：它们只能作为新成员重新加入。请保留它们的数据，其中可能有更新的内容。',
   'See whether the flag is still set: it has to go before the next start, and before a member is added.':
     '查看该参数是否仍在：下次启动之前、添加成员之前都必须去掉它。',
   'With “option httpchk” and no “check-ssl”, HAProxy checks in plain HTTP, which no API server answers.':
@@ -149,4 +149,8 @@ export const FAULT_PHRASES = {
     '这是调用 etcdctl 时未带证书或未用 TLS 所致：后文正确调用后，etcd 健康。',
   'See in that log whether such lines have come since the change: if none has, it has helped.':
     '在该日志中查看变更之后是否还有此类行：若没有，说明变更已奏效。',
+  'Test the way from the leader to that member for loss, delay and throughput: what it sends arrives.':
+    '测试从 leader 到该成员的路径是否丢包、延迟或限速：它发出的消息是能到达的。',
+  'Meanwhile {member} keeps asking for votes and is refused: it runs, but does not hear the leader, and may unseat it.':
+    '其间 {member} 不断请求投票并被拒绝：它在运行，但收不到 leader 的消息，还可能迫使 leader 下台。',
 } as const;

@@ -185,4 +185,7 @@ export const QUESTION_PHRASES = {
   'An etcd member is lost again and again': 'etcd 成员反复失联',
   '{hosts} all lead under the id {id}, which every server gets that is started or restored without --initial-cluster':
     '{hosts} 均以 ID {id} 担任 leader，凡未指定 --initial-cluster 而启动或恢复的服务器都会得到该 ID',
+  '{member} lists only itself, while {other} still lists it among {count} members: the two no longer share their data':
+    '{member} 只列出自己，而 {other} 仍将它列为 {count} 个成员之一：两者的数据已不再同步',
+  'etcd is split into two clusters': 'etcd 已分裂为两个集群',
 } as const;

@@ -11,7 +11,7 @@ export interface Bearing {
   readonly needs?: RegExp;
   /** what overrides it */
   readonly unless?: RegExp;
-  /** it counts only where it is shown with several values */
+  /** it counts only where it is shown with several values; for one thing, if the group `of` names that */
   readonly differs?: true;
   /** it is no setting: a program has printed it */
   readonly isLogged?: true;
@@ -104,7 +104,7 @@ export const BEARINGS: readonly Bearing[] = [
     on: ['stale-member'],
     setting: /--force-new-cluster(?:=true)?(?![\w=])|\bETCD_FORCE_NEW_CLUSTER=\W?true\b/,
     fault: {
-      says: phrase('That flag removes all other members: each has to be added again, and started without its old data.'),
+      says: phrase('That flag removes all other members: they come back only as new ones. Keep their data, which may be newer.'),
       step: phrase('See whether the flag is still set: it has to go before the next start, and before a member is added.'),
       command: "{settings} | grep -i 'force.new.cluster'",
     },
@@ -130,17 +130,17 @@ export const BEARINGS: readonly Bearing[] = [
     isLogged: true,
     fault: {
       says: phrase('These fingerprints differ: if both are of the authority, there are two of that name.'),
-      step: phrase('Find out which of the two the cluster uses; whoever holds the other needs that one, and nothing has to be renewed.'),
+      step: phrase('Find out which of the two the cluster uses: whoever holds the other needs that one, and certificates that it has signed.'),
       command: '{caList}',
     },
   },
   {
     on: ['restore-failed', 'snapshot-corrupt'],
-    setting: /^[\da-f]{12}(?=[\da-f]{20,52} [ *]\S+\.db$)/,
+    setting: /^[\da-f]{12}(?=[\da-f]{20,52} [ *](?:\S*\/)?(?<of>[^\s/]+\.db)$)/,
     differs: true,
     isLogged: true,
     fault: {
-      says: phrase('These checksums differ: if both are of that snapshot, it was damaged in copying.'),
+      says: phrase('These checksums of one name differ: most likely the file was damaged in copying.'),
       step: phrase('Copy the original again and compare the checksums before the restore. Do not use --skip-hash-check on this copy.'),
       command: '{shell}sha256sum <SNAPSHOT_FILE>',
     },

@@ -6,6 +6,7 @@ import { recordAt } from '../model/records.ts';
 import { remembered } from '../model/remembered.ts';
 import { linesWithin } from '../model/run-together.ts';
 import { TOLD_BY_ALL } from '../timeline/limits.ts';
+import { TYPED } from './afterwards.ts';
 
 /** Lines after the first of a complaint in which others of it are looked for. */
 const BESIDE = 200;
@@ -66,6 +67,7 @@ function linesWith(words: readonly string[], example: Complaint['example'], read
   // a terminal breaks a line within a word
   let unbroken = text;
   for (const more of reader.surroundings(example, 0, CONTINUED).slice(1)) {
+    if (TYPED.test(more.text)) break;
     const rest = more.text.replace(/^[\s>]+/, '').trimEnd();
     text += isWithinName(text, more.text) ? rest : ` ${rest}`;
     unbroken += more.text;

@@ -22,13 +22,10 @@ function shownIn(lines: readonly NumberedLine[], { setting, isLogged, needs, unl
   const set = isLogged === true ? lines : lines.filter(({ text }) => !SETS_NOTHING.test(text));
   if (unless !== undefined && set.some(({ text }) => unless.test(text))) return [];
   if (needs !== undefined && !set.some(({ text }) => needs.test(text))) return [];
-  const all = set.flatMap(
-    (line) =>
-      setting
-        .exec(line.text)
-        ?.slice(0, 1)
-        .map((found) => ({ ...line, setting: found.trim() })) ?? [],
+  const matches = set.flatMap((line) =>
+    [setting.exec(line.text)].flatMap((found) => (found === null ? [] : { ...line, setting: found[0].trim(), of: found.groups?.['of'] })),
   );
+  const all = matches.filter((one) => one.of === undefined || matches.some((other) => other.of === one.of && other.setting !== one.setting));
   return all.filter((one, place) => all.findIndex((other) => other.setting === one.setting) === place).slice(0, MOST);
 }
 

@@ -1,8 +1,10 @@
+import type { EvidenceRef } from '../model/evidence.ts';
 import type { FactType } from '../model/fact.ts';
 import type { Finding } from '../model/finding.ts';
 import { phrase } from '../model/phrases.ts';
 import { A_DAY, AT_ONCE } from '../timeline/limits.ts';
 import type { RuleContext, RuleFact } from './context.ts';
+import { commandAbove } from './origin.ts';
 import { withRemark } from './with-remark.ts';
 
 /** What a client meets whose certificate a server does not take: that does not tell it why. */
@@ -60,14 +62,15 @@ export function withTurnedAway(finding: Finding, context: RuleContext): Finding 
     step: phrase('See whether {program} has been started since the renewal: it needs that, and no new certificate.', { program }),
     command: '{controlState}',
   };
-  return programs.length === 1 && isRenewed(file, finding, context) ? withRemark(told, renewed, context) : told;
+  return programs.length === 1 && isRenewed(file, line.ref, finding, context) ? withRemark(told, renewed, context) : told;
 }
 
-/** Whether kubeadm lists a file as valid long after the last refusal of an expired certificate. */
-const isRenewed = (file: string, { rule, evidence }: Finding, context: RuleContext): boolean =>
+/** Whether kubeadm, on the machine of whoever is `refused`, lists a file as valid long after the last refusal of an expired certificate. */
+const isRenewed = (file: string, refused: EvidenceRef, { rule, evidence }: Finding, context: RuleContext): boolean =>
   rule === 'cert-expired' &&
   context
     .facts('certificate.listed')
+    .filter(({ evidence: [own] }) => own !== undefined && commandAbove(own.ref, context)?.['host'] === commandAbove(refused, context)?.['host'])
     .some(({ data }) => data['name'] === file && evidence.every(({ at }) => at !== null && Number(data['notAfter']) > at + A_DAY));
 
 /** kubectl prints its error without a time: that it stands in one text with the server's refusals has to do. */
@@ -77,7 +80,7 @@ function withKubectl(finding: Finding, context: RuleContext): Finding {
     .facts('trouble.told')
     .find(({ data, evidence: [own] }) => own?.ref.entry === entry && String(data['text']).includes('You must be logged in'))?.evidence[0];
   if (line === undefined || refusalsIn(finding, context).every(({ component }) => component !== 'kube-apiserver')) return finding;
-  const says = isRenewed('admin.conf', finding, context)
+  const says = isRenewed('admin.conf', line.ref, finding, context)
     ? phrase('kubectl is turned away in the same text, though admin.conf is valid: most likely it reads an old copy (~/.kube/config).')
     : phrase('kubectl is turned away in the same text: most likely the certificate is the one in its kubeconfig.');
   const step = phrase('Ask with the kubeconfig that the cluster itself made. If that is answered, kubectl needs a new copy of it.');

@@ -32,9 +32,19 @@ function quotedOf({ ref, etcdctl, host }: Typed, isOfSeveral: boolean, reader: E
     : phrase('“{text}” (line {line})', quoted);
 }
 
+/** What a loop prints to name its round. */
+const ROUND = /^[=#*-]{2,} *[\w.-]+[ =#*-]*$/;
+
+/** A round of a loop is quoted as the loop. */
+function loopOf(one: Typed, session: readonly Typed[], reader: EvidenceReader): Typed {
+  const isRound = ({ ref }: Typed): boolean => ROUND.test(reader.surroundings(ref, 0, 0)[0]?.text ?? '');
+  return isRound(one) ? (session.findLast((above) => above.ref.offset < one.ref.offset && !isRound(above)) ?? one) : one;
+}
+
 /** The last of them. Who repeats a repair must not take a part of it for the whole. */
-function listOf(commands: readonly Typed[], session: readonly Typed[], reader: EvidenceReader): Phrase | null {
+function listOf(changes: readonly Typed[], session: readonly Typed[], reader: EvidenceReader): Phrase | null {
   const isOfSeveral = new Set(session.flatMap(({ host }) => host ?? [])).size > 1;
+  const commands = [...new Set(changes.map((one) => loopOf(one, session, reader)))];
   const [first, ...more] = commands.slice(-MOST).map((one) => quotedOf(one, isOfSeveral, reader));
   if (first === undefined) return null;
   return commands.length > MOST ? joined(phrase('{n} other change(s)', { n: commands.length - MOST }), first, ...more) : joined(first, ...more);

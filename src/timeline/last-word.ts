@@ -166,7 +166,21 @@ function leftOut(source: FactSource): readonly PlacedFact[] {
     // a text that ends within a row ends within its list
     if (endsWithinRow(listed)) return [];
     // lists without a common member are of two clusters
-    const earlier = lists.filter((list) => list !== last && [...list.keys()].some((id) => last?.has(id) === true));
+    const earlier = lists.filter((list) => list !== last && [...list.keys()].some((id) => last?.has(id) === true) && !isOfOtherSide(list, last, source));
     return earlier.flatMap((list) => [...list].flatMap(([id, fact]) => (last?.has(id) === true ? [] : [fact])));
   });
 }
+
+/** A list of one, asked for on another machine right after a longer one, is no newer word on the same cluster. */
+function isOfOtherSide(earlier: ReadonlyMap<MemberId, PlacedFact>, last: ReadonlyMap<MemberId, PlacedFact> | undefined, source: FactSource): boolean {
+  const [[one], [other, more] = []] = [[...earlier.values()], last && [...last.values()]];
+  if (one === undefined || other === undefined || more !== undefined) return false;
+  const given = [...source.facts(['command.given'])].filter(({ ref }) => ref.entry === one.ref.entry);
+  const [here, there] = [one, other].map((fact) => askedOn(fact, given) ?? source.sources().find(({ id }) => id === fact.source)?.host ?? null);
+  const between = given.filter(({ ref }) => ref.offset > one.ref.offset && ref.offset < other.ref.offset);
+  return here !== null && there !== null && here !== there && between.length <= 1;
+}
+
+/** The machine whose prompt stands above a line. */
+export const askedOn = ({ ref }: Pick<PlacedFact, 'ref'>, given: Iterable<Pick<PlacedFact<'command.given'>, 'ref' | 'data'>>): string | null =>
+  [...given].findLast((one) => one.ref.entry === ref.entry && one.ref.offset <= ref.offset)?.data.host ?? null;

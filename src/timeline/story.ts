@@ -73,10 +73,13 @@ const isOfWaiter = (finding: Finding): boolean =>
   gaveUpWaiting(finding) ||
   (finding.certainty === 'reported' && finding.rule === 'control-plane-not-started' && isNeedless(finding.title, 'apiserver-unavailable'));
 
+/** kubectl warns of a version that is too far from the server's, and goes on. */
+const isOfKubectl = ({ rule, title }: Finding): boolean => rule === 'version-skew' && title.startsWith('kubectl');
+
 function vagueness(finding: Finding): number {
   if (isOfWaiter(finding)) return VAGUE.length + 1;
   if (AHEAD.has(finding.rule)) return VAGUE.length + 3;
-  if (!isGrave(finding) && finding.severity !== 'info') return VAGUE.length + 2;
+  if ((!isGrave(finding) || isOfKubectl(finding)) && finding.severity !== 'info') return VAGUE.length + 2;
   if (ADDED.has(finding.rule) || ((finding.certainty !== 'proved' || finding.start === null) && ASIDE.has(finding.rule))) return VAGUE.length + 1;
   // some slow requests or one late heartbeat, without a time, may as well follow from the other trouble
   if (finding.certainty !== 'proved' && finding.start === null && isPassing(finding.rule) && (finding.rule === 'slow-apply' || finding.evidence.length === 1))

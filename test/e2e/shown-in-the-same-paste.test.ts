@@ -31,6 +31,8 @@ describe('whose expired certificate an API server refuses', () => {
 
   it('that of a program which has not loaded the renewed one', async () => {
     expect(await page(...refused('kube-scheduler'), ...refusals, ...listed('scheduler.conf'))).toContain('it needs that, and no new certificate');
+    const elsewhere = listed('scheduler.conf').map((line) => line.replace('barn-1', 'barn-2'));
+    expect(await page(...refused('kube-scheduler'), ...refusals, ...elsewhere)).not.toContain('no new certificate');
     expect(await page(...refused('kube-scheduler'), ...refusals, ...listed('admin.conf'))).not.toContain('no new certificate');
   });
 
@@ -59,6 +61,7 @@ describe('what another command printed', () => {
     const sums = (...digits: readonly string[]): readonly string[] =>
       digits.flatMap((digit) => [`${PROMPT} sha256sum night.db`, `${digit.repeat(32)}  night.db`]);
     expect(await page(...restore, ...sums('a1', 'b2'))).toContain('Do not use --skip-hash-check on this copy');
+    expect(await page(...restore, ...sums('a1'), ...sums('b2').map((line) => line.replace('night', 'noon')))).not.toContain('checksums');
     expect(await page(...restore, ...sums('a1', 'a1'))).toContain('only if the file is as large as its status says');
   });
 
@@ -158,7 +161,7 @@ it('a program’s error is heard behind the sign of a comment', async () => {
   expect(told).toContain('the value of --bind-address is not valid');
 });
 
-it('the old port of one controller proves nothing where the list is deprecated', async () => {
+it('the scheduler’s old port proves nothing where the list is deprecated', async () => {
   const rows = [
     'NAME                 STATUS      MESSAGE                                                                                       ERROR',
     'scheduler            Unhealthy   Get "http://127.0.0.1:10251/healthz": dial tcp 127.0.0.1:10251: connect: connection refused   ',

@@ -127,3 +127,50 @@ it('a cluster id that jq has rounded is told as the log has it', async () => {
   );
   expect(told).toContain('stands alone with cdf818194e3a8c32');
 });
+
+describe('a check that passes', () => {
+  const ILL = 'https://192.0.2.3:2379 is unhealthy: failed to commit proposal: context deadline exceeded';
+  const failed = [...checked(1, 2), ILL];
+  const elsewhere = checked(1, 2, 3).map((line) => line.replace('barn-1', 'barn-3'));
+
+  it('on another machine ends nothing, unless something was changed', async () => {
+    expect(await page(...failed, ...elsewhere)).toMatch(/WARNING etcd answers one machine, and not another.*Do next Ask again on barn-1/);
+    expect(await page(...failed, 'root@barn-3:~# systemctl restart etcd', ...elsewhere)).toMatch(CALM);
+    expect(await page(...failed, ...checked(1, 2, 3))).toMatch(CALM);
+  });
+
+  it('counts below a command that was given its endpoint in a variable', async () => {
+    const told = await page(
+      LOG,
+      'panic: tocommit(28) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?',
+      `${PROMPT} etcdctl alarm list`,
+      `${PROMPT} ETCDCTL_ENDPOINTS=https://192.0.2.2:2379 etcdctl member remove a1b2c3d4e5f60001`,
+      'Member a1b2c3d4e5f60001 removed from cluster 91bf2f5c4f9d93df',
+      RESTART,
+      ...checked(1, 2, 3),
+    );
+    expect(told).toMatch(CALM);
+  });
+
+  it('is none where any server passes it', async () => {
+    const session = [`${PROMPT} kubectl get --raw /readyz`, '[-]etcd failed: reason withheld', 'readyz check failed', `${PROMPT} systemctl restart haproxy`];
+    const skew = 'Warning: version difference between client (1.34) and server (1.31) exceeds the supported minor version skew of +/-1';
+    const told = await page(...session, `${PROMPT} kubectl get --raw /livez/ping`, 'ok', `${PROMPT} kubectl version`, 'Server Version: v1.31.4', skew);
+    expect(told).toMatch(/WARNING.{0,24} API server unavailable Now/);
+    expect(told).not.toContain('perhaps over');
+  });
+});
+
+it('members run one version once the cluster has taken it', async () => {
+  const rows = ['3.4.16', '3.3.15'].map((version, n) => `http://192.0.2.${n + 1}:2379, a1b2c3d4e5f6000${n + 1}, ${version}, 20 kB, ${n === 0}, 7, 13`);
+  const raised = '2026-03-04 05:06:01.000000 N | etcdserver/membership: updated the cluster version from 3.3 to 3.4';
+  expect(await page(`${PROMPT} etcdctl endpoint status`, ...rows)).toContain('different versions');
+  expect(await page(`${PROMPT} etcdctl endpoint status`, ...rows, LOG, raised)).not.toContain('different versions');
+});
+
+it('a loop that changes several machines is quoted once', async () => {
+  const loop = [`${PROMPT} for h in barn-1 barn-2; do echo "== $h"; ssh $h "systemctl start etcd"; done`, '== barn-1', '== barn-2'];
+  const told = await page(...checked(1, 2), 'https://192.0.2.3:2379 is unhealthy: failed to commit proposal: context deadline exceeded', ...loop);
+  expect(told).toMatch(/Typed below it: “for h in/);
+  expect(told).not.toContain('“== ');
+});

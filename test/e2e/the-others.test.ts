@@ -73,3 +73,42 @@ it('of the members that are asked for votes, those that give no answer are named
   const rounds = elections(SECOND, THIRD, FOURTH).flatMap((line, n) => (n % 4 === 3 ? [line, answer((n - 1) / 2, (n + 25) / 4)] : line));
   expect(await page(...rounds)).toContain(`gets no majority without ${THIRD}, ${FOURTH}, from which no answer comes`);
 });
+
+describe('a member that does not answer', () => {
+  const unwell = (host: number): string => `http://192.0.2.${host}:2379 is unhealthy: failed to commit proposal: context deadline exceeded`;
+  const well = [2, 3].map((host) => `http://192.0.2.${host}:2379 is healthy: successfully committed proposal: took = 4.6ms`);
+  const CHECK = 'root@barn-2:~# etcdctl endpoint health';
+
+  it('runs, where the only log without a leader goes on to the end', async () => {
+    expect(await page(...LOG, CHECK, warned(1), ...well, unwell(1))).toContain('runs, but does not serve');
+  });
+
+  it('may be the one whose requests for votes are refused', async () => {
+    const refusals = [1, 3, 5].map((n) =>
+      at(n, `I | raft: ${SECOND} [logterm: 12, index: 25, vote: 0] rejected MsgVote from ${OWN} [logterm: 2, index: 8] at term ${12 + n}`),
+    );
+    expect(await page(CHECK, ...well, unwell(1), 'root@barn-2:~# tail /var/log/etcd.log', ...refusals)).toContain(`${OWN} keeps asking for votes`);
+  });
+
+  it('leaves no quorum where none passes', async () => {
+    expect(await page(CHECK, ...[1, 2, 3].map(unwell), ...LOG)).toContain('No etcd leader and no quorum');
+  });
+});
+
+it('a list of one beside a longer one of another machine shows a split, unless a change lies between them', async () => {
+  const rows = [OWN, SECOND, THIRD].map((id, n) => `${id}, started, barn-${n + 1}, http://192.0.2.${n + 1}:2380, http://192.0.2.${n + 1}:2379, false`);
+  const [longer, alone] = [
+    ['root@barn-2:~# etcdctl member list', ...rows],
+    ['root@barn-1:~# etcdctl member list', ...rows.slice(0, 1)],
+  ];
+  const forced = 'root@barn-1:~# systemctl restart etcd';
+  expect(await page(forced, ...longer, ...alone)).toContain('etcd is split into two clusters');
+  expect(await page(...longer, forced, ...alone)).not.toContain('split');
+});
+
+it('elections are read where jq has left only their time and message', async () => {
+  const won = [SECOND, THIRD, SECOND, OWN].map(
+    (leader, n) => `2026-03-04T05:06:${10 + 4 * n}.000Z\traft.node: ${OWN} elected leader ${leader} at term ${4 + n}`,
+  );
+  expect(await page(...won)).toContain('Leader keeps changing');
+});

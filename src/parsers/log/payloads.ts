@@ -3,7 +3,7 @@ import { etcdctlText } from './payloads/etcdctl-text.ts';
 import { haproxyConnection } from './payloads/haproxy.ts';
 import { logfmt } from './payloads/logfmt.ts';
 import { startError } from './payloads/start-error.ts';
-import { capnslog, goLog, goPanic, klogText, nginxError, zapConsole, zapSpaced } from './payloads/text.ts';
+import { capnslog, goLog, goPanic, klogText, nginxError, zapConsole, zapPicked, zapSpaced } from './payloads/text.ts';
 import { oldTidbText, tidbText } from './payloads/tidb.ts';
 import { zapJson } from './payloads/zap-json.ts';
 
@@ -15,6 +15,7 @@ export const payloads: readonly Payload[] = [
   goLog,
   zapConsole,
   zapSpaced,
+  zapPicked,
   logfmt,
   nginxError,
   haproxyConnection,

@@ -20,9 +20,9 @@ const ASIDES = /^(?:.*"unrecognized environment variable"|Warning: .* is depreca
 const UNWELL =
   /^curl: \(|^(?:000|5\d\d)\s*$| (?:9[5-9]|100)% +\/|NotReady|,DOWN\b|Unknown|Pending|BackOff|[Uu]nhealthy|not running|Stopped|\bunstarted\b|No resources found(?! in )|^\s*Traceback \(most recent/m;
 
-/** What makes the commands behind it ask somebody else. */
+/** What makes the commands behind it ask somebody else. A variable before etcdctl is as its flag: it picks a member. */
 const TURNS =
-  /^Switched to context |\b(?:use-context|kubectx|KUBECONFIG=|ETCDCTL_ENDPOINTS=)|\bkubectl\b.* (?:--server|--context|--kubeconfig|-s)[ =]|[$#] (?:ssh \S+|exit)$|--insecure-skip-tls-verify\b|[$#] (?:[A-Z]+_PROXY|[a-z]+_proxy)=\S* \w|[$#] (?:sudo )?(?:sed|vim?|nano) .*\.kube\/config\b/;
+  /^Switched to context |\b(?:use-context|kubectx|KUBECONFIG=|ETCDCTL_ENDPOINTS=(?!.* (?:\S*\/)?etcdctl ))|\bkubectl\b.* (?:--server|--context|--kubeconfig|-s)[ =]|[$#] (?:ssh \S+|exit)$|--insecure-skip-tls-verify\b|[$#] (?:[A-Z]+_PROXY|[a-z]+_proxy)=\S* \w|[$#] (?:sudo )?(?:sed|vim?|nano) .*\.kube\/config\b/;
 /** Where the server was reached, and the two did not trust each other, the mend is an edit of the kubeconfig. */
 const UNTRUSTED = /^(?:Unable to connect to the server: .*\bunknown authority|error: You must be logged in)/;
 /** Who got this had no settings, and so asked nobody: to name some is the mend. */
@@ -67,6 +67,9 @@ const OF_CLUSTER =
 /** A client answers these itself. */
 const ASKS_NOBODY =
   /\b(?:kubectl|oc|k) (?:\S+ )*(?:version .*--client|config |completion |.*--dry-run=client)|\betcdctl (?:(?:--)?version|.*\bsnapshot (?:status|restore))\b| (?:-h|--help)$/;
+
+/** A server answers these whatever is wrong with it. */
+const TESTS_NOTHING = /\b(?:kubectl|oc|k) version\b|\/(?:version|stats|(?:live|ready|health)z\/ping)\b/;
 
 /** An answer to a wrong name or flag tells nothing of how the cluster is. */
 const OF_A_SLIP = /^(?:Error from server \((?:NotFound|AlreadyExists)\): \S+ "|error: unknown (?:shorthand flag|flag|command)\b)/;
@@ -134,7 +137,11 @@ export function repeatedCommands(bytes: Uint8Array, pieces: readonly Piece[]): r
         ...deedOf(changes[at] === true ? (piece.command?.command ?? '') : ''),
         wrote: STORES.test(piece.command?.command ?? '') && STORED.test(answer),
         asks:
-          OF_CLUSTER.test(piece.command?.command ?? '') && !ASKS_NOBODY.test(piece.command?.command ?? '') && answer.trim() !== '' && !OF_A_SLIP.test(answer),
+          OF_CLUSTER.test(piece.command?.command ?? '') &&
+          !ASKS_NOBODY.test(piece.command?.command ?? '') &&
+          answer.trim() !== '' &&
+          !OF_A_SLIP.test(answer) &&
+          !(well && TESTS_NOTHING.test(piece.command?.command ?? '')),
         well,
         rows: /^\s*NAME/.test(answer) ? answer.split('\n').filter((line) => /\w\s+\w/.test(line)).length : 0,
       },

@@ -1,6 +1,7 @@
 id: member-down
 status: stable
 severity:
+  - { when: { unreached: { exists: true } }, is: warning }
   - { when: [{ missed: { exists: true } }, { endpoints: { exists: true } }, { signal: { exists: true } }, { planned: true }], is: info }
   - { when: { how: [not-admitted, removed] }, is: warning }
   - { when: { how: start-failing, failure: { exists: true, regex: '(127\.0\.0\.1|localhost):23(79|80): bind: address already in use' } }, is: warning }
@@ -32,9 +33,10 @@ detect:
           - { planned: false, ongoing: true }
           - { planned: false, duration: { gte: 5s } }
           - { how: stopped, ongoing: false, duration: { gte: 5s } }
-    - fact: { type: [member.missed, member.signalled, member.failed-at-first] }
+    - fact: { type: [member.missed, member.signalled, member.failed-at-first, member.fails-from] }
 finding:
   titles:
+    - { when: { unreached: { exists: true } }, is: { en: "etcd answers one machine, and not another", zh: etcd 对一台机器有应答，对另一台没有 } }
     - { when: { endpoints: { exists: true } }, is: { en: "etcd failed its check, at first", zh: etcd 起初未通过检查 } }
     - { when: { signal: { exists: true } }, is: { en: etcd was told to stop, zh: etcd 被要求停止 } }
     - { when: { missed: { exists: true, gte: 5s } }, is: { en: "An etcd member was out of reach, and is back", zh: etcd 成员曾失联，现已恢复 } }
@@ -55,8 +57,8 @@ finding:
       is: { en: A member was added to etcd and did not come up, zh: 成员已加入 etcd，但未能启动 }
     - { when: { how: not-admitted }, is: { en: etcd does not let a member in, zh: etcd 不接受某成员加入 } }
   summary:
-    en: "[[{member} ]][[{endpoints} failed a check[[ ({met})]], and passed it when asked again further down: that is over]][[{how|worst}]][[ {or}]][[: {dial}]][[lost its connection to another member for {missed} and is back]][[got the signal “{signal}” from whoever runs it and shut down in order, which is no crash]][[; it was away from {start}]][[ until {end}]][[ ({duration})]].[[ A start failed: {failure}.]]"
-    zh: "[[{member} ]][[{endpoints} 起初未通过检查[[（{met}）]]，后文再次检查时已通过：问题已结束]][[{how|worst}]][[{or}]][[：{dial}]][[与另一成员的连接中断了 {missed}，现已恢复]][[收到其管理者发来的信号“{signal}”并正常关闭，并非崩溃]][[；自 {start}[[ 至 {end}]] 离线]][[（{duration}）]]。[[ 启动失败: {failure}。]]"
+    en: "[[{member} ]][[{endpoints} failed a check[[ ({met})]], and passed it when asked again further down: that is over]][[{unreached} failed a check on {asker}, and passed it on {other}; no change is shown since it last failed, so the way from {asker}, or its client, may be at fault]][[{how|worst}]][[ {or}]][[: {dial}]][[lost its connection to another member for {missed} and is back]][[got the signal “{signal}” from whoever runs it and shut down in order, which is no crash]][[; it was away from {start}]][[ until {end}]][[ ({duration})]].[[ A start failed: {failure}.]]"
+    zh: "[[{member} ]][[{endpoints} 起初未通过检查[[（{met}）]]，后文再次检查时已通过：问题已结束]][[{unreached} 在 {asker} 上未通过检查，在 {other} 上则通过；最后一次失败之后未见任何变更，问题可能在于从 {asker} 出发的网络路径或其客户端]][[{how|worst}]][[{or}]][[：{dial}]][[与另一成员的连接中断了 {missed}，现已恢复]][[收到其管理者发来的信号“{signal}”并正常关闭，并非崩溃]][[；自 {start}[[ 至 {end}]] 离线]][[（{duration}）]]。[[ 启动失败: {failure}。]]"
   group: [member, signal, planned]
   undated: [how, dial]
   worst: duration
@@ -80,6 +82,10 @@ finding:
       left-out: { en: "had no leader, though the others had one", zh: 没有 leader（其他成员有） }
       not-admitted: { en: did not get into the cluster, zh: 未能加入集群 }
 remediation:
+  - step: { en: "Ask again on {asker}. If it still fails there, compare its route, its firewall and its client certificate with those of {other}.", zh: "在 {asker} 上再检查一次。若仍失败，将其路由、防火墙和客户端证书与 {other} 的比对。" }
+    when: { unreached: { exists: true } }
+    command: "{memberHealth}"
+    risk: none
   - step: { en: "Find the member that is not well: start it again, or remove it if it is gone for good. Until then etcd lets nobody in.", zh: 找出异常的成员：将其重新启动；若已永久失效则移除。在此之前 etcd 不接受新成员。 }
     when: { needs: members }
     command: "{memberHealth}; {memberList}"

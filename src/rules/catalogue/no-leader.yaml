@@ -48,7 +48,7 @@ finding:
       one: { en: "The quorum is lost: the only other member cannot lead without", zh: 多数派已丢失：唯一的另一成员没有它也无法当选 }
       silent: { en: "The others do not answer etcdctl either: the quorum is lost and nothing can be written, unless the network has cut off only", zh: 其余成员对 etcdctl 同样无应答：除非只是它被网络隔离，否则多数派已丢失，无法写入 }
       unreached: { en: "Either the others are down and the quorum is lost, or the network has cut off", zh: 要么其余成员已宕机、多数派丢失，要么它被网络隔离 }
-      commit: { en: "The others pass their health check, so they have one, without", zh: 其余成员通过了健康检查，可见只有它没有 leader }
+      commit: { en: "The others pass their check, so they have one, without", zh: 其余成员通过了检查，可见只有它没有 leader }
     longer:
       before: { en: at least, zh: 以上 }
   join: 5s

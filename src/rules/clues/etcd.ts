@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.ts';
 import { messageOf } from '../../model/line-message.ts';
 import { phrase } from '../../model/phrases.ts';
 import { hostOf, isLoopback } from '../../timeline/identity/addresses.ts';
-import { AT_ONCE, RESTART } from '../../timeline/limits.ts';
+import { AT_ONCE, REPEATED, RESTART } from '../../timeline/limits.ts';
 import type { RuleContext, RuleFact } from '../context.ts';
 import { isAbove, isAmong, isBelow, type Clue } from './clue.ts';
 
@@ -19,6 +19,15 @@ export const OF_ETCD: readonly Clue[] = [
     says: phrase('It listens there, but does not take up the connections that wait: it is stopped, hangs, or has no files left.'),
     step: phrase('See the state of its process, and how many files it has open against its limit.'),
     command: '{shell}sh -c \'p=$(pidof -s etcd); grep -E "State|open files" /proc/$p/status /proc/$p/limits; ls /proc/$p/fd | wc -l\'',
+  },
+  {
+    find: asksInVain,
+    says: ({ candidate }) =>
+      phrase('Meanwhile {member} keeps asking for votes and is refused: it runs, but does not hear the leader, and may unseat it.', {
+        member: String(candidate),
+      }),
+    step: phrase('Test the way from the leader to that member for loss, delay and throughput: what it sends arrives.'),
+    command: 'ping -c 20 -s 1400 {host}',
   },
   {
     find: calledWithAddress,
@@ -204,4 +213,14 @@ function calledWithAddress(finding: Finding, cited: readonly string[], context: 
   const isElsewhere = ({ data: { endpoints } }: RuleFact): boolean =>
     typeof endpoints === 'string' && !endpoints.split(',').some((one) => isLoopback(hostOf(one)) || finding.summary.includes(hostOf(one)));
   return own === undefined || own.data['endpoints'] !== undefined ? undefined : calls.find(isElsewhere);
+}
+
+/** The last refusal of a vote, where an excerpt has several for one member, and one member is found silent that nothing shows to be another. */
+function asksInVain({ rule, nodes, end, start }: Finding, _cited: readonly string[], context: RuleContext): RuleFact | undefined {
+  if (rule !== 'member-down' || nodes.length !== 1 || start !== null || end !== null || context.facts('bundle.collected').length > 0) return undefined;
+  const refused = context.facts('raft.vote-cast').filter(({ data }) => data['outcome'] !== 'granted');
+  const last = refused.at(-1);
+  const isSame = ({ data }: RuleFact): boolean => data['candidate'] === last?.data['candidate'];
+  const { state = 'unknown' } = context.history.now?.members.find(({ member }) => member === last?.data['candidate']) ?? {};
+  return refused.filter(isSame).length >= REPEATED && state !== 'healthy' && (context.history.to ?? 0) - (last?.at ?? -Infinity) < RESTART ? last : undefined;
 }

@@ -5,6 +5,7 @@ import type { ClusterId, EntryId, MemberId } from '../../model/ids.ts';
 import type { Member } from '../../model/history.ts';
 import { defineDerivation, type DerivationContext, type TimedFact } from '../derivation.ts';
 import { groupBy } from '../group.ts';
+import { saidAfter } from '../last-word.ts';
 import { sizeByEndpoints } from './endpoints.ts';
 import { mismatches, OF_MISMATCHES } from './id-mismatches.ts';
 import { askedMembers, listedApart } from './member-lists.ts';
@@ -15,6 +16,7 @@ import { strangersAmongEndpoints } from './strangers.ts';
 export const compositionDerivation = defineDerivation({
   id: 'composition',
   reads: [
+    'etcd.version-changed',
     'member.listed',
     'etcdctl.done',
     'raft.configuration',
@@ -208,10 +210,13 @@ function configured(context: DerivationContext): Map<ClusterId | null, Configure
 
 function* versions(context: DerivationContext): Iterable<Derived<'cluster.versions'>> {
   const byMember = new Map<string, { readonly version: string; readonly evidence: Citation }>();
+  const raised = [...context.facts(['etcd.version-changed'])];
   for (const fact of context.facts(['etcd.started', 'etcd.identified', 'endpoint.status'])) {
     const { version } = fact.data;
     const member = context.memberOf(fact);
     if (version === null || member === null || member.removedAt !== null) continue;
+    // a cluster takes a version only when all its members have it
+    if (raised.some((one) => saidAfter(context, one, fact) === true && version.localeCompare(one.data.to, 'en', { numeric: true }) < 0)) continue;
     byMember.set(member.name, { version, evidence: context.cite(fact, phrase('{member} runs etcd {version}', { member: member.name, version })) });
   }
   const found = [...new Set([...byMember.values()].map((v) => v.version))].toSorted();

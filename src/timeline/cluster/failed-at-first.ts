@@ -2,10 +2,10 @@ import type { Derived } from '../../model/derived.ts';
 import { knownError } from '../../model/error-words.ts';
 import { phrase } from '../../model/phrases.ts';
 import { isForCaller } from '../client-errors.ts';
-import { defineDerivation, type TimedFact } from '../derivation.ts';
+import { defineDerivation, type DerivationContext, type TimedFact } from '../derivation.ts';
 import { groupBy } from '../group.ts';
-import { hostPort } from '../identity/addresses.ts';
-import { saidAfter } from '../last-word.ts';
+import { hostOf, hostPort, isLoopback } from '../identity/addresses.ts';
+import { askedOn, saidAfter } from '../last-word.ts';
 
 const CHECKS = ['endpoint.health', 'endpoint.status', 'endpoint.status-failed'] as const;
 type Check = TimedFact<(typeof CHECKS)[number]>;
@@ -17,12 +17,23 @@ const errorOf = ({ data }: Check): string => ('error' in data ? (data.error ?? '
 /** What tells the same, and more. */
 const TOLD: ReadonlySet<string> = new Set(['alarm.active', 'cluster.leaderless', 'etcd.refused', 'member.down', 'member.missed']);
 
+/** Where a check failed and where it passed, if these differ and nothing was changed since the first last got a bad answer: the second says nothing of it. */
+function twoMachines(address: string, ill: Check, well: Check, context: DerivationContext): { asker: string; other: string } | null {
+  const [asker, other] = [ill, well].map((check) => askedOn(check, context.facts(['command.given'])));
+  if (asker == null || other == null || asker === other || ill.ref.entry !== well.ref.entry || isLoopback(hostOf(address))) return null;
+  const between = [...context.facts(['command.typed'])].filter(
+    ({ ref }) => ref.entry === ill.ref.entry && ref.offset > ill.ref.offset && ref.offset < well.ref.offset,
+  );
+  const since = between.slice(between.findLastIndex(({ data }) => data.host === asker && data.asks && !data.well) + 1);
+  return since.some(({ data }) => data.changes) ? null : { asker, other };
+}
+
 /** Endpoints that failed a check, and passed the same one later: whoever saw the first answer is told what became of it. */
 export const failedAtFirstDerivation = defineDerivation({
   id: 'failed-at-first',
-  reads: [...CHECKS, 'etcdctl.called'],
-  gives: ['member.failed-at-first'],
-  *derive(context): Generator<Derived<'member.failed-at-first'>> {
+  reads: [...CHECKS, 'etcdctl.called', 'command.given', 'command.typed'],
+  gives: ['member.failed-at-first', 'member.fails-from'],
+  *derive(context): Generator<Derived<'member.failed-at-first' | 'member.fails-from'>> {
     if (context.derived.some(({ type }) => TOLD.has(type))) return;
     // asked with other certificates, the fault may have been the caller's
     const ways = new Set(Array.from(context.facts(['etcdctl.called']), ({ data }) => `${data.ca} ${data.cert}`));
@@ -39,11 +50,18 @@ export const failedAtFirstDerivation = defineDerivation({
     const [first] = mended;
     if (first === undefined) return;
     const endpoints = mended.map(({ address }) => address);
+    const nodes = endpoints.flatMap((address) => context.nodesOf([context.memberByText(address)?.name ?? address]));
+    const machines = twoMachines(first.address, first.ill, first.last, context);
+    if (machines !== null) {
+      const evidence = [first.ill, first.last].map((check) => context.cite(check, phrase('it says so')));
+      yield { type: 'member.fails-from', from: null, to: null, nodes, data: { unreached: endpoints, ...machines }, evidence };
+      return;
+    }
     yield {
       type: 'member.failed-at-first',
       from: null,
       to: null,
-      nodes: endpoints.flatMap((address) => context.nodesOf([context.memberByText(address)?.name ?? address])),
+      nodes,
       data: { endpoints, met: knownError(errorOf(first.ill)) === null ? null : errorOf(first.ill) },
       evidence: mended.flatMap(({ ill, last }) => [context.cite(ill, phrase('it says so')), context.cite(last, phrase('here it is over'))]),
     };

@@ -4,6 +4,7 @@ import type { MemberId } from '../../model/ids.ts';
 import { phrase } from '../../model/phrases.ts';
 import { defineDerivation, type DerivationContext, type TimedFact } from '../derivation.ts';
 import { groupBy } from '../group.ts';
+import { askedOn } from '../last-word.ts';
 import { hostOf } from '../identity/addresses.ts';
 import { AT_ONCE, REPEATED } from '../limits.ts';
 import { typedOn } from '../typed-on.ts';
@@ -22,7 +23,7 @@ const NONE: Contradiction['data'] = { ids: null, address: null, restarted: null,
  */
 export const memberListsDerivation = defineDerivation({
   id: 'member-lists',
-  reads: ['member.listed', 'member.change-rejected', 'raft.configuration', 'command.given', 'force-flag.edited'],
+  reads: ['command.given', 'member.listed', 'member.change-rejected', 'raft.configuration', 'command.given', 'force-flag.edited'],
   gives: ['cluster.lists-contradict', 'cluster.id-mismatch'],
   *derive(context): Iterable<Contradiction | Derived<'cluster.id-mismatch'>> {
     for (const answer of answers(context)) yield* [...sharedAddresses(answer, context), ...sharedNames(answer, context)];
@@ -162,6 +163,7 @@ export function listedApart(context: DerivationContext): ReadonlyMap<MemberId, n
 
 /** A server that lists only itself, while a larger cluster waits for a member at its address: it has begun a cluster of its own. */
 function* foundedApart(context: DerivationContext): Iterable<Derived<'cluster.id-mismatch'>> {
+  askIfForcedApart(context);
   const clusters = listedClusters(context);
   for (const [alone, ...others] of clusters) {
     if (alone === undefined || others.some(({ data }) => data.member !== alone.data.member)) continue;
@@ -183,6 +185,29 @@ function* foundedApart(context: DerivationContext): Iterable<Derived<'cluster.id
       evidence: [context.cite(alone, phrase('{member} lists only itself', { member })), context.cite(awaited, phrase('listed as a member that never started'))],
     };
   }
+}
+
+/** A member that lists only itself right after another machine has listed it among others: both go on, each with its own list. */
+function askIfForcedApart(context: DerivationContext): void {
+  const [longer, [alone, more] = []] = [...answers(context)].slice(-2);
+  const [other] = longer ?? [];
+  if (alone === undefined || more !== undefined || other?.ref.entry !== alone.ref.entry) return;
+  const [here, there] = [alone, other].map((fact) => askedOn(fact, context.facts(['command.given'])) ?? fact.node);
+  if (here == null || there == null || here === there) return;
+  if (longer === undefined || longer.length < REPEATED || !longer.some(({ data }) => data.member === alone.data.member)) return;
+  const member = context.nameOf(alone.data.member);
+  const because = phrase('{member} lists only itself, while {other} still lists it among {count} members: the two no longer share their data', {
+    member,
+    other: there,
+    count: longer.length,
+  });
+  const evidence = [context.cite(alone, phrase('{member} lists only itself', { member })), context.cite(other, phrase('a member list'))];
+  context.undecided('split-brain-etcd', because, context.nodesOf([member]), {
+    from: null,
+    to: null,
+    evidence,
+    shows: phrase('etcd is split into two clusters'),
+  });
 }
 
 /** Who asks two servers in one session, and gets a list of one from this one and a longer one without it from that one, hardly meant two clusters. */

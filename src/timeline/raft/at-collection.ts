@@ -15,6 +15,7 @@ import type { Identity } from '../identity/identify.ts';
 import { LASTING, ONE_TASK } from '../limits.ts';
 import type { DownStretch } from './absence.ts';
 import { leftBehind } from './status.ts';
+import type { Voice } from './voice.ts';
 import type { Voices } from './voices.ts';
 
 type Answer = TimedFact<'endpoint.status' | 'endpoint.health'>;
@@ -37,7 +38,7 @@ export interface AtCollection {
   readonly silent: ReadonlyMap<Member, readonly Failure[]>;
   /** members at whose address nothing listened when they were last asked */
   readonly refused: readonly Member[];
-  /** members that were not reached when they were last asked, in whatever way */
+  /** members that were not reached when they were last asked, or failed a check that none passed */
   readonly missed: readonly Member[];
   /** endpoints where nothing listens and no member is known, if others answered */
   readonly strangers: ReadonlyMap<string, readonly Failure[]>;
@@ -52,6 +53,7 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
   const refusing = new Set<Member>();
   const failures = new Map<Member, Failure[]>();
   const strangers = new Map<string, Failure[]>();
+  const timedOut: Member[] = [];
   const facts = [...timed(['endpoint.status', 'endpoint.health', 'endpoint.status-failed'])];
   // a health check needs the leader: if it succeeded nowhere else, a timeout says nothing about the member that was asked
   const healthy = new Set(facts.flatMap((f) => (f.type === 'endpoint.health' && f.data.healthy ? [hostPort(f.data.endpoint)] : [])));
@@ -79,6 +81,7 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
     }
     const error = fact.data.error ?? '';
     const committed = healthy.size > (healthy.has(hostPort(endpoint)) ? 1 : 0);
+    if (isSilence(error)) timedOut.push(member);
     // another output may report the same refusal as a timeout
     if (isAnswer(error)) refusing.add(member);
     // the name of a container or pod goes with it; but it may be mistyped, too
@@ -126,7 +129,7 @@ export function askedAtCollection(timed: ReadTimed, identity: Identity, known: {
     leaderOf: (raftTerm) => leaders.get(raftTerm) ?? null,
     silent,
     refused: failedWith(isRefused),
-    missed: failedWith(isSilence),
+    missed: [...new Set([...failedWith(isSilence), ...(healthy.size === 0 ? timedOut.filter((one) => !answered.has(one)) : [])])],
     strangers: answered.size === 0 ? new Map() : strangers,
   };
 }
@@ -202,11 +205,17 @@ export function silentDowns(voices: Voices, known: readonly DownStretch[]): read
 function lastSign(member: Member, voices: Voices): TimedFact | undefined {
   const status = voices.atCollection.statusOf(member);
   if (status?.data.errors.some(lacksLeader) === true) return status;
-  const run = voices.of(member)?.runs.at(-1);
+  const run = (voices.of(member) ?? onlyLeaderless(member, voices))?.runs.at(-1);
   const isAlive = run !== undefined && (run.signal ?? run.crash ?? run.failed ?? run.exited) === null && voices.endOfCase - run.last < LASTING;
   return isAlive && voices.atCollection.silent.get(member)?.some(({ when }) => when !== null && Math.abs(when - run.last) < LASTING) === true
     ? run.lastFact
     : undefined;
+}
+
+/** Of the one address that is silent while others answer, the log is that of the one member which ends without a leader and is none of them. */
+function onlyLeaderless({ id }: Member, { all, atCollection: { silent, answering } }: Voices): Voice | undefined {
+  const [only, other] = all.filter(({ member, leaderless }) => !answering.includes(member) && leaderless.at(-1)?.to === null);
+  return id === null && silent.size === 1 && answering.length > 1 && other === undefined ? only : undefined;
 }
 
 const isTellingAfter = (status: TimedFact | undefined, failure: TimedFact): boolean =>

@@ -1,6 +1,6 @@
 import type { Derived } from '../../model/derived.ts';
 import type { Citation } from '../../model/evidence.ts';
-import type { OpenQuestion } from '../../model/history.ts';
+import type { Member, OpenQuestion } from '../../model/history.ts';
 import type { MemberId } from '../../model/ids.ts';
 import { formatDuration, type EpochMicros } from '../../model/time.ts';
 import { phrase, type Phrase } from '../../model/phrases.ts';
@@ -150,12 +150,14 @@ function goneFrom(
   return { names, quorum };
 }
 
-/** A health check that another member passed, and this one failed, while it had no leader: the others then have one. */
+/** A check that another member passed or answered as the leader, and this one failed, while it had no leader: the others then have one. */
 function committedWithout({ member }: Voice, { from }: LeaderlessStretch, { atCollection }: Voices): TimedFact | undefined {
   // its log names it by its id, and a check by its address
   const [own] = atCollection.silent.has(member) ? [member] : [...atCollection.silent.keys()].filter(({ id }) => id === null && atCollection.silent.size === 1);
   const failed = own === undefined ? undefined : atCollection.silent.get(own)?.findLast(({ when }) => when !== null && when >= from);
-  const passed = failed === undefined ? [] : atCollection.answering.flatMap((one) => (one === member ? [] : (atCollection.commitOf(one) ?? [])));
+  const leads = (one: Member): TimedFact | undefined =>
+    [atCollection.statusOf(one)].find((status) => status?.data.isLeader === true && status.data.errors.length === 0);
+  const passed = failed === undefined ? [] : atCollection.answering.flatMap((one) => (one === member ? [] : (atCollection.commitOf(one) ?? leads(one) ?? [])));
   return passed.find(({ ref }) => ref.entry === failed?.ref.entry && Math.abs((ref.line ?? Infinity) - (failed.ref.line ?? 0)) <= MANY);
 }
 
@@ -218,7 +220,9 @@ export function asOneTells(voice: Voice, stretch: LeaderlessStretch, side: Side,
       citeLoss(fact, voice.member),
       ...stretchEvidence(voice, from, to).slice(1),
       ...(inVain === null ? [] : [inVain.evidence]),
-      ...(committed === undefined ? [] : [cite(committed, phrase('another member commits a proposal'))]),
+      ...(committed === undefined
+        ? []
+        : [cite(committed, committed.type === 'endpoint.status' ? phrase('it says so') : phrase('another member commits a proposal'))]),
     ],
   };
 }

@@ -330,7 +330,7 @@ export const kubectlTable = defineParser({
         emitter.fact('container.restarted-often', fact, line);
     // kubeadm closes the ports at which these are asked, both of them
     const isOpen = CONTROLLERS.some((name) => asked.get(name)?.cells.get('STATUS') === 'Healthy' || SECURE.test(asked.get(name)?.cells.get('MESSAGE') ?? ''));
-    // the versions that warn of this list closed them one after the other
+    // 1.22 asks the controller manager with TLS, and the scheduler still at its closed port
     const isDeprecated = document.lines.some(({ text }) => text.includes('ComponentStatus is deprecated'));
     for (const name of CONTROLLERS) {
       const { cells, line = 0 } = asked.get(name) ?? {};
@@ -338,7 +338,7 @@ export const kubectlTable = defineParser({
       const state = cells.get('MESSAGE') || cells.get('ERROR') || 'Unhealthy';
       // what answers in TLS runs, and so does what turns plain HTTP away
       if (/malformed HTTP response|statuscode: 400\b/.test(state)) emitter.complain(line, `component status of ${name} failed at its old port`);
-      else if (isOpen && !(isDeprecated && /:1025[12]\b/.test(state)))
+      else if (isOpen && !(isDeprecated && state.includes(':10251')))
         emitter.fact('part.stated', { part: `kube-${name}`, node: null, standing: 'ill', state }, line);
       else if (state.includes('refused')) emitter.complain(line, `component status of ${name} failed at its old port`);
     }

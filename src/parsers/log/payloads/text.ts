@@ -139,6 +139,26 @@ export const zapConsole = definePayload({
   },
 });
 
+/** The time and the message of etcd's records, as `jq -r '[.ts,.msg]|@tsv'` leaves them. Other texts begin with a time and a tab, too: only raft's are taken. */
+export const zapPicked = definePayload({
+  id: 'zap-picked',
+  title: 'time and message of raft, picked by jq',
+  samples: ['2026-11-22T07:41:40.123Z\traft.node: 146e974d9a20f516 elected leader 146e974d9a20f516 at term 2'],
+  read(line, { stamps }) {
+    if (!stamps.iso(line.body, line.start)) return false;
+    OF_RAFT.lastIndex = stamps.end;
+    if (!OF_RAFT.test(line.body)) return false;
+    line.time = stamps.micros;
+    line.zoned = stamps.zoned;
+    line.level = levelCode('info');
+    line.text = line.bodyText(stamps.end + 1);
+    line.dialect = 'etcd-json';
+    return true;
+  },
+});
+
+const OF_RAFT = /\t(?:raft\.node: )?[\da-f]{14,16} (?:[a-z]+ |\[(?:log)?term: )/y;
+
 // oxlint-disable-next-line no-control-regex
 const SPACED = / (?:\u001b\[\d+m(DEBUG|INFO|WARN|ERROR|PANIC|FATAL)\u001b\[0m |(DEBUG|INFO|WARN|ERROR|PANIC|FATAL) (?=[^{\n]+ \{"[\w.-]+": ))/y;
 
