@@ -17,6 +17,9 @@ export const API_SERVER_TO_ETCD = /\baddrConn\.createTransport failed to connect
 /** How an API server tells that it did not get to a kubelet, for a log or a shell. */
 export const TO_KUBELET = /\berror dialing backend\b|\/containerLogs\//;
 
+/** An API server asks its own webhook for authorization; a kubelet asks the API server in the same words. */
+export const TO_AUTHORIZER = /\bwebhook authorizer\b(?!.*\/subjectaccessreviews)/;
+
 /** A request for an image. */
 export const REGISTRY = /https?:\/\/(?!localhost\b|127\.)[\w.:-]+\/v2\/(?:\\*"?: |\S+\/(?:manifests|blobs)\/)/;
 /** A request to a cloud's own API, or to where programs are published. The API servers of hosted clusters have other names. */

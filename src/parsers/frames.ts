@@ -1,11 +1,8 @@
 import { minOf } from '../model/extremes.ts';
 import { HEAD_BYTES } from '../bundle/contract.ts';
 import { withoutEntities } from '../model/line-message.ts';
-import { linesWithin } from '../model/run-together.ts';
 import { GLUED_FENCE, withoutMarkup } from '../model/markup.ts';
-import { finderOf } from '../search/places.ts';
 import { hideSecretText } from '../secrets/hide.ts';
-import { legible } from './legible.ts';
 import { saidFrom } from './log/carried.ts';
 import { isRecordStart } from './log/damage.ts';
 import { edgeOf, unbroken } from './log/pasted/edge.ts';
@@ -14,8 +11,7 @@ import { laneOfPath } from './log/pasted/marks.ts';
 import { componentOfIdent } from './log/program.ts';
 import { PROMPT } from './log/sections.ts';
 import { saysSo } from './log/sentence.ts';
-import { prefixFrame } from './shared-prefix.ts';
-import { AFTER_ATTEMPTS, taskOutput } from './task-output.ts';
+import { AFTER_ATTEMPTS } from './task-output.ts';
 
 /** What stands around all lines of a text. */
 export interface Frame {
@@ -34,7 +30,7 @@ export interface Frame {
 /** Takes one frame from a line. */
 type Step = (line: string, at: number, lines: readonly string[]) => string;
 
-const QUOTED = /^[ \t]{0,3}(?:> ?)+/;
+export const QUOTED = /^[ \t]{0,3}(?:> ?)+/;
 /** `cat -n`, `less -N`, `grep -n`, and the numbers of editors and web pages. */
 const NUMBERED = /^ *(\d{1,7})(?:\t|: ?| ?\| ?| {1,2}|$)/;
 /** The sides of a window, as k9s draws them around a log; the bytes of `│`. Whoever copies them may miss the right one. */
@@ -61,7 +57,7 @@ const FIELD = /^\s*(?:"(?:MESSAGE|message|log)" ?: ?"|MESSAGE=)/;
 /** The time of day that a build server puts before each line. */
 const CLOCK = /^\[?\d\d:\d\d:\d\d(?:\.\d+)?\]?:?(?: |$)/;
 /** That of GitHub and Azure has seven decimals in every line, unlike a container runtime's, and behind job and step where `gh` prints it; GitLab adds the stream, Jenkins brackets, as do logs that go on with their level. */
-const BUILD_TIME =
+export const BUILD_TIME =
   /^(?:(?:(?:[^\t\n]+\t){2})?\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.(?:\d{7}Z|\d{6}Z \d\d[OE])|\[\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z\](?! +\[?(?:INFO|WARN|ERROR|info|warn|error)\b[^:]))(?:[ +]|$)/;
 /** A time on a line of its own, as consoles in browsers copy it above its message. */
 const TIME_ALONE = /^(?:\d\d?[/.]\d\d?[/.]\d{4},? |\d{4}-\d\d-\d\d[T ])\d\d:\d\d:\d\d[\d.]*(?:Z|[+-]\d\d:?\d\d)?\s*$/;
@@ -76,7 +72,7 @@ const NO_COLOUR = /\[(?:0|39)m(?![s\d]*\])/;
 /** A line as an item of a JSON list, as in the `stdout_lines` of a task. */
 const STRING = /^\s*("(?:[^"\\]|\\.)*"),?\s*$/;
 /** What Terraform, Vagrant, cloud-init and Prow put before each line that a script prints. */
-const PROVISIONED = /^(?:[\w.[\]"-]+ \((?:local|remote)-exec\)|==> [\w.-]+|\[ *\d+\.\d{6}\] cloud-init\[\d+\]): ?|^[IWE]\d{4} \d\d:\d\d:\d\d\.\d{3}\] ?/;
+export const PROVISIONED = /^(?:[\w.[\]"-]+ \((?:local|remote)-exec\)|==> [\w.-]+|\[ *\d+\.\d{6}\] cloud-init\[\d+\]): ?|^[IWE]\d{4} \d\d:\d\d:\d\d\.\d{3}\] ?/;
 /** An older `minikube logs` marks what it prints itself: the title of a section, and with it the first line below. */
 const STARRED = /^\* ==> .+ <==/;
 /** What syslog writes to every terminal above a message of the highest levels, which then has no header of its own. */
@@ -97,14 +93,14 @@ const ONLY_CELL = /^\| (.*?) *\|\s*$/;
 const FOUND_IN = /^(\.{0,2}\/[\w./@-]+|[\w./@-]+\.(?:log|txt|out)(?:\.\d+)?):(?! \S)/;
 /** A line is bytes read as Latin-1, where other blanks may be part of a character. */
 const TRAILING = /(?<![ \t\r])[ \t\r]+$/;
-const FEW = 200;
+export const FEW = 200;
 const BY_CHANCE = 6;
 /** Set in further, a text is a list or a table of its own form. */
 const DEEPEST = 12;
 
 const withoutEnd = (line: string): string => line.replace(TRAILING, '');
 const withoutReturn = (line: string): string => line.replace(/\r$/, '');
-const isBlank = (line: string): boolean => line.trim() === '';
+export const isBlank = (line: string): boolean => line.trim() === '';
 
 /** A line in a window with those into which it was wrapped there; they are left empty. */
 const outOfBox: Step = (line, at, lines) => {
@@ -148,7 +144,7 @@ function withTabs(line: string): string {
 const unprovisioned = (line: string): string => line.replace(PROVISIONED, '');
 
 /** A step may be called after its command. */
-const unlessSecret = (prefix: string): string => (hideSecretText(prefix) === prefix ? '' : prefix);
+export const unlessSecret = (prefix: string): string => (hideSecretText(prefix) === prefix ? '' : prefix);
 
 const unstamped = (line: string): string => line.replace(BUILD_TIME, unlessSecret);
 
@@ -318,66 +314,4 @@ function insetBelowFirst(lines: readonly string[]): Frame | null {
   // the rows of a table stand right below its head
   const isTable = /^[A-Z][A-Z -]*[A-Z] {2,}[A-Z][^a-z]*$/.test(lines[0] ?? '');
   return { bare: (all) => all.map((line) => (isBlank(line.slice(0, inset)) ? line.slice(inset) : line)), spaced: false, doubtful: !isTable };
-}
-
-/** A text as it is read, and for each of its lines the index of the file's line. */
-export interface Unframed {
-  readonly text: Uint8Array;
-  readonly rows: Uint32Array;
-}
-
-/** The joint of two JSON objects, and what stands before the result of a task of ansible. */
-const marksIn = finderOf(['}{"', '] => {', '! => {']);
-const OF_RESULTS = ['"stderr_lines": [', ' | rc='];
-
-/** Parts a line of a text that lacks line breaks: a collector lost those between JSON objects, an old editor wrote others, or somebody copied it so. */
-function lostBreaks(text: Buffer, isJoined: boolean, holdsTask: boolean): ((line: string) => readonly string[]) | null {
-  if (isJoined) return (line) => line.split(/(?<=\})(?=\{"[^"]*" ?:)/);
-  const first = text.indexOf('\n');
-  if ((first < 0 || first === text.length - 1) && text.subarray(0, -2).includes('\r')) return (line) => line.split(/\r(?!$)/);
-  const copied = text.length < HEAD_BYTES && !holdsTask ? text.toString('latin1').split('\n', FEW) : [];
-  return copied.length < FEW && copied.some((line) => linesWithin(line).length > 1) ? quotedAlike : null;
-}
-
-/** The lines within one, each with its marks of a quotation. */
-function quotedAlike(line: string): readonly string[] {
-  const mark = QUOTED.exec(line)?.[0] ?? '';
-  return linesWithin(line.slice(mark.length)).map((one) => mark + one);
-}
-
-/** What runs a play puts that before each line of it. */
-const OF_RUNNER = new RegExp(`${BUILD_TIME.source}|${PROVISIONED.source}`, 'gm');
-
-const ofPlay = (text: string): ReturnType<typeof taskOutput> =>
-  taskOutput(text.replace(OF_RUNNER, unlessSecret)) ?? taskOutput(prefixFrame(text)?.bare(text.split('\n')).join('\n') ?? '');
-
-/** Puts what shares a line for want of a line break, or since it is quoted as one string, on lines of its own. Null when there is nothing of this. */
-export function apart(bytes: Uint8Array): Unframed | null {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const [isJoined = false, ...ofTasks] = marksIn(buffer).map(({ length }) => length > 0);
-  const holdsTask = ofTasks.includes(true) || (buffer.length < HEAD_BYTES && OF_RESULTS.some((mark) => buffer.includes(mark)));
-  const between = lostBreaks(buffer, isJoined, holdsTask);
-  const quoted = holdsTask ? ofPlay(Buffer.from(legible(buffer) ?? buffer).toString('latin1')) : null;
-  if (between === null)
-    return quoted === null ? null : { text: Uint8Array.from(Buffer.from(quoted.lines.join('\n'), 'latin1')), rows: Uint32Array.from(quoted.rows) };
-  const rows: number[] = [];
-  const text = buffer
-    .toString('latin1')
-    .split('\n')
-    .map((line, row) => {
-      const lines = between(line);
-      rows.push(...lines.map(() => row));
-      return lines.join('\n');
-    })
-    .join('\n');
-  return { text: Uint8Array.from(Buffer.from(text, 'latin1')), rows: Uint32Array.from(rows) };
-}
-
-/** Takes the frame away. `above`: how many lines stand above these. */
-export function unframed(bytes: Uint8Array, { bare, spaced }: Frame, above = 0): Unframed {
-  const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
-  const end = all.endsWith('\n') ? '\n' : '';
-  const lines = bare((end === '' ? all : all.slice(0, -1)).split('\n'));
-  const rows = [...lines.keys()].filter((row) => !spaced || (above + row) % 2 === 0 || !isBlank(lines[row] ?? ''));
-  return { text: Uint8Array.from(Buffer.from(rows.map((row) => lines[row]).join('\n') + end, 'latin1')), rows: Uint32Array.from(rows) };
 }

@@ -2,7 +2,8 @@ import { HEAD_BYTES } from '../bundle/contract.ts';
 import { countLines } from '../model/lines.ts';
 import { beginsDumped } from '../parsers/documents/kubernetes/dumped.ts';
 import type { Frame } from '../parsers/frames.ts';
-import { edgeFrame, frameOf, journalFrame, marginFrame, unframed } from '../parsers/frames.ts';
+import { edgeFrame, frameOf, journalFrame, marginFrame } from '../parsers/frames.ts';
+import { unframed } from '../parsers/unframing.ts';
 import type { Piece } from '../parsers/pieces.ts';
 import { prefixFrame } from '../parsers/shared-prefix.ts';
 

@@ -2,7 +2,7 @@ import { wasSeveralLines } from '../model/run-together.ts';
 import { HEAD_BYTES } from '../bundle/contract.ts';
 import type { OpenEntry } from '../bundle/contract.ts';
 import { countLines } from '../model/lines.ts';
-import { apart, unframed } from '../parsers/frames.ts';
+import { apart, unframed } from '../parsers/unframing.ts';
 import { legible } from '../parsers/legible.ts';
 import { promptsMadeUsual } from '../parsers/shell/prompts.ts';
 import { stumpOf, withWholeHost } from '../parsers/stump.ts';

@@ -4,14 +4,13 @@ import type { Severity } from '../model/finding.ts';
 import { printable } from '../model/text.ts';
 import { complaintBeside, findingsBeside } from './alongside.ts';
 import { asksOf } from './asks.ts';
-import { sayingsOf, type Saying } from './alike.ts';
+import type { Saying } from './alike.ts';
 import { complaintAtTheHead, complaintsInShort, isInHeadline, noteAtTheHead } from './complaints.ts';
-import { between, displayWidth, fit, formatDuration, lengthOf, padTo, toSeconds, wrap } from './format.ts';
-import { zoneOfReport } from './local.ts';
+import { causeText, PROOFS, proofsOf, whenText } from './finding-words.ts';
+import { between, displayWidth, fit, padTo, toSeconds, wrap } from './format.ts';
 import { block, hang, newPage, type Page, section, type TextOptions, written } from './page.ts';
 import { reachOf } from './opening.ts';
-import { writtenTime } from './moments.ts';
-import { alsoUpstream, beneathOf, meansOf, moreAlike, placeOf, RISK, rootCauseOf, openEnd, titleBeforeSummary } from './phrases.ts';
+import { alsoUpstream, beneathOf, meansOf, moreAlike, placeOf, RISK, rootCauseOf, titleBeforeSummary } from './phrases.ts';
 import { type Heading, labelled } from './headings.ts';
 import type { Report, ReportFinding } from './types.ts';
 import { messageOf } from '../model/line-message.ts';
@@ -19,13 +18,11 @@ import { NOTHING_KNOWN } from '../timeline/course.ts';
 import { nextStep } from '../timeline/next-step.ts';
 import { BYSTANDER } from '../timeline/complaints/noise.ts';
 import { groupBy } from '../timeline/group.ts';
-import { AT_ONCE, ONE_TASK, RESTART } from '../timeline/limits.ts';
+import { RESTART } from '../timeline/limits.ts';
 import { isReadWhole } from '../timeline/unread.ts';
 import { askedFirst } from '../timeline/verdict.ts';
 import { verdict } from './verdict.ts';
 
-/** Maximum number of different lines shown as proof of the worst finding. */
-const PROOFS = 2;
 /** Lines of the page for all of them, and the characters that are lost where they are broken at blanks. */
 const PROOF_LINES = 4;
 const RAGGED = 8;
@@ -197,17 +194,6 @@ const withPlace = (page: Page, finding: ReportFinding): string => placed(titled(
 const isSaid = ({ say }: Page, why: string, { summary }: ReportFinding): boolean =>
   why === say(phrase('it says so')) || (why.length > REPEATED && summary.includes(why.slice(-REPEATED)));
 
-/** The different things that a finding's evidence says; only those since it began, if there are any. */
-export function proofsOf({ evidence, start, severity }: ReportFinding): readonly Saying[] {
-  const sayings = sayingsOf(evidence);
-  // of what is over, the second is the line that shows its end
-  const leading = evidence.slice(0, severity === 'info' ? PROOFS : 1);
-  const during = sayings.filter(
-    ({ first }) => (between(start, first.time) ?? (leading.includes(first) ? 0 : -1)) >= (severity === 'info' && leading.includes(first) ? -AT_ONCE : 0),
-  );
-  return during.length === 0 ? sayings : during;
-}
-
 function row(page: Page, key: Heading | null, text: string): void {
   hang(page, `  ${page.paint('dim', padTo(key === null ? '' : page.say(key), labels(page)))}  `, labels(page) + 4, text);
 }
@@ -229,50 +215,6 @@ const KEYS = [
 
 function labels({ say }: Page): number {
   return Math.max(...KEYS.map((key) => displayWidth(say(key))));
-}
-
-export function whenText({ say }: Pick<Page, 'say'>, report: Report, finding: ReportFinding): string {
-  const { start, end } = finding;
-  if (start === null) {
-    const seen = finding.evidence.find(({ time }) => time !== null)?.time;
-    if (seen != null) return say(phrase('seen at {time}; since when is not in the evidence', { time: `${toSeconds(seen, null)} ${zoneOfReport(report)}` }));
-    // the time in the line of an open question is what it asks about
-    const time = finding.certainty === 'undecided' ? null : finding.evidence.map(({ text }) => writtenTime(text)).find((one) => one !== null);
-    if (time != null) return say(phrase('{time}, as the line says', { time }));
-    const { from, to } = report.incident;
-    if (from === null || to === null) return say('undated');
-    const span = toSeconds(from, null) + (toSeconds(from, null) === toSeconds(to, null) ? '' : ` – ${toSeconds(to, from)}`);
-    return say(phrase('its lines have no time; others are of {time}', { time: `${span} ${zoneOfReport(report)}` }));
-  }
-  const from = `${toSeconds(start, null)} ${zoneOfReport(report)}`;
-  // that there is a copy is no trouble that could end
-  if (finding.rule === 'restore-advice') return from;
-  if (end === null) return say(phrase('{before}, {next}', { before: from, next: openEnd(finding, say) }));
-  // lines that lie far apart do not show that it lasted
-  if (finding.certainty === 'reported' && finding.occurrences.length === 0 && (between(start, end) ?? 0) > ONE_TASK)
-    return say(phrase('first at {from}, last at {to}', { from, to: toSeconds(end, start) }));
-  const took = lengthOf(finding);
-  return took === null ? from : `${from} – ${toSeconds(end, start)} (${took})`;
-}
-
-/** The root cause and how long before the finding it began. A single cause is told by its summary, different ones by their titles. */
-export function causeText({ say }: Pick<Page, 'say'>, report: Report, worst: ReportFinding): string | null {
-  const root = rootCauseOf(report);
-  if (root === null) return null;
-  const also = alsoUpstream(report);
-  const titles = new Map<string, string[]>();
-  for (const one of [root, ...also]) titles.set(one.title, [...(titles.get(one.title) ?? []), ...one.nodes]);
-  // the title and the place of several that are alike say less than one of them
-  const isAlike = also.every(({ title, nodes }) => title === root.title && nodes.join() === root.nodes.join());
-  const more = also.length === 0 ? '' : ` (${say(phrase('and {n} more like it', { n: also.length }))})`;
-  const named = isAlike
-    ? root.summary.replace(/[.。]$/, '') + more
-    : [...titles].map(([title, nodes]) => (nodes.length === 0 ? title : `${title}: ${[...new Set(nodes)].join(say('and'))}`)).join(say('next'));
-  const lag = between(root.start, worst.start);
-  // times as logged may be of different zones
-  if (lag === null || lag < 1_000_000 || (report.timesAsLogged === true && lag > ONE_TASK)) return named;
-  const earlier = say(phrase('{n} earlier', { n: formatDuration(lag) }));
-  return isAlike ? `${earlier}: ${named}` : `${named} (${say('since').toLowerCase()} ${toSeconds(root.start, worst.start)}, ${earlier})`;
 }
 
 function proof(page: Page, { first, more }: Saying, label: Heading | null, among = 1): void {

@@ -4,7 +4,7 @@ import { phrase } from '../model/phrases.ts';
 import { printable } from '../model/text.ts';
 import { asksOf } from './asks.ts';
 import { complaintInOneLine, headlineOf } from './complaints.ts';
-import { causeText, proofsOf, whenText } from './first-page.ts';
+import { causeText, proofsOf, whenText } from './finding-words.ts';
 import { openingOf } from './opening.ts';
 import { beneathOf, meansOf, placeOf, rootCauseOf } from './phrases.ts';
 import { labelled, sayIn } from './headings.ts';

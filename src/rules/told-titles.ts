@@ -15,7 +15,7 @@ import { CONTROL_PLANE_POD, KUBELET_PORT, PROGRAM } from '../model/meanings/word
 import { failureOf, type Operation } from '../model/operations.ts';
 import { phrase, wordsIn, type Phrase } from '../model/phrases.ts';
 import { startNeeds } from '../model/start-needs.ts';
-import { TO_KUBELET } from '../model/who-was-asked.ts';
+import { TO_AUTHORIZER, TO_KUBELET } from '../model/who-was-asked.ts';
 import { isAnswer } from '../timeline/client-errors.ts';
 import { isControlPlaneProcess } from '../timeline/control-plane.ts';
 import { AT_ONCE, REPEATED, SAID_AGAIN } from '../timeline/limits.ts';
@@ -80,11 +80,7 @@ const TITLES: readonly (readonly [rule: string, holds: (told: Told, place: numbe
   ['controlplane-node-down', ({ text }) => /\bssh\b|\bdialer\b|\bthe following (?:\S+ )?host/i.test(text), phrase('A machine is not reached by SSH')],
   ['controlplane-node-down', ({ text }) => /:50000\b/.test(text), phrase('The API of Talos is not reached')],
   ['webhook-failing', ({ text }) => EXTENDER.test(text), phrase('An extender of the scheduler fails')],
-  [
-    'webhook-failing',
-    ({ text }) => /\bwebhook authorizer\b(?!.*\/subjectaccessreviews)/.test(text),
-    phrase('The API server does not reach its webhook for authorization'),
-  ],
+  ['webhook-failing', ({ text }) => TO_AUTHORIZER.test(text), phrase('The API server does not reach its webhook for authorization')],
   ['csr-pending', ({ text }) => /\bkube-apiserver-client\s/.test(text), phrase('A client waits for its certificate')],
   ['disk-failing', ({ text }) => causeOf(text) === 'read-only', phrase('A file system is read-only')],
   ['dns-failing', ({ text }) => TO_KUBELET.test(text), phrase('The API server does not resolve the name of a node')],

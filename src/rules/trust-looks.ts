@@ -1,4 +1,4 @@
-import { API_SERVER_TO_ETCD, NO_PART, OUTSIDE, REGISTRY } from '../model/who-was-asked.ts';
+import { API_SERVER_TO_ETCD, NO_PART, OUTSIDE, REGISTRY, TO_AUTHORIZER } from '../model/who-was-asked.ts';
 import { byWords, type Look } from './common-looks.ts';
 
 /** The first step where a certificate, a token or a key is not accepted; the first that fits counts. */
@@ -75,7 +75,7 @@ export const TRUST_LOOKS: readonly Look[] = [
   ),
   byWords(
     ['webhook-failing'],
-    /\bwebhook authorizer\b(?!.*\/subjectaccessreviews)/,
+    TO_AUTHORIZER,
     {
       en: 'See which server its settings name, and whether that runs. Meanwhile only the other modes, such as RBAC, allow requests.',
       zh: '查看其配置指向哪个服务以及该服务是否在运行。在此期间只有 RBAC 等其他鉴权模式能放行请求。',

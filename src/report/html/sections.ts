@@ -6,7 +6,7 @@ import { asksOf, questionOf } from '../asks.ts';
 import { clockTime, DASH, durationOf, formatDuration, lengthOf, signedMillis, timestamp } from '../format.ts';
 import type { KeyEvent } from '../key-events.ts';
 import { headlineOf } from '../complaints.ts';
-import { proofsOf } from '../first-page.ts';
+import { proofsOf } from '../finding-words.ts';
 import { zoneOfReport } from '../local.ts';
 import { messageOf } from '../../model/line-message.ts';
 import { openingOf } from '../opening.ts';
