@@ -153,4 +153,8 @@ export const FAULT_PHRASES = {
     '测试从 leader 到该成员的路径是否丢包、延迟或限速：它发出的消息是能到达的。',
   'Meanwhile {member} keeps asking for votes and is refused: it runs, but does not hear the leader, and may unseat it.':
     '其间 {member} 不断请求投票并被拒绝：它在运行，但收不到 leader 的消息，还可能迫使 leader 下台。',
+  'The API server is ready, but was not reached': 'API server 已就绪，但未能连接到它',
+  'Asked on another machine further down, it is ready: most likely the way from the first is blocked, or nobody holds the address that it asks.':
+    '后文在另一台机器上访问时它是就绪的：很可能是从前一台机器出发的路径不通，或它访问的地址无人持有。',
+  'See on both machines the route to the other, and the rules of the firewall.': '在两台机器上分别查看到对方的路由和防火墙规则。',
 } as const;

@@ -117,8 +117,8 @@ export const QUESTION_PHRASES = {
     '{hosts} 是否属于同一集群：它们都以 ID {id} 自称 leader，而未指定 --initial-cluster 就启动或恢复的服务器都会得到这个 ID',
   'It was disarmed, and is back: no defragmentation is shown, and only that makes the file smaller.':
     '告警解除后再次出现：未见碎片整理，而只有碎片整理才能缩小文件。',
-  'See how much of each database is free. Then defragment one member after the other, and disarm the alarm again.':
-    '查看各数据库的空闲空间，然后逐个成员进行碎片整理，再次解除告警。',
+  'See how much of each database is free. Then compact, defragment one member after the other, and disarm the alarm again.':
+    '查看各数据库有多少空闲空间。然后先压缩（compact），再逐个成员整理碎片，最后再次解除告警。',
   'whether it was taken out again: while it stands, each start of that etcd throws out all other members':
     '该参数是否已被去掉：只要它还在，该 etcd 每次启动都会移除其他所有成员',
   '--force-new-cluster is still set': '--force-new-cluster 仍未去掉',

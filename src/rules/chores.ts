@@ -52,6 +52,7 @@ const isShownWell = ({ history: { now } }: RuleContext): boolean =>
 export function isChore({ example }: Complaint, line: string, context: RuleContext): boolean {
   if (UNVERIFIED.test(line)) return [commandAbove(example, context)?.['lacks']].flat().includes('ca');
   if (isOfOtherService(tellerOf(line), messageOf(line))) return !OF_MACHINE.has(causeOf(line));
+  if (line.includes('(Forbidden)') && commandAbove(example, context)?.['impersonates'] === true) return isShownWell(context);
   const isAside = TRIES_NEXT.test(line) || (((isOfTool(line) && !OF_CONTROL_PLANE.test(line)) || SLIP.test(line)) && isShownWell(context));
   return isAside && !OF_MACHINE.has(causeOf(line));
 }

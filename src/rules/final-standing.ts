@@ -75,6 +75,10 @@ const isAtItsStart = ({ at, example }: Complaint, { was, evidence: [first] }: Fi
 const isNextLine = ({ at, count, example }: Complaint, { was, evidence: [first] }: Finding): boolean =>
   was !== undefined && at === null && count === 1 && first?.ref.entry === example.entry && example.line === (first.ref.line ?? NaN) + 1;
 
+/** True for who was not accepted above the line that shows an expired certificate to be replaced. */
+const wasForExpiry = ({ sentence, example }: Complaint, { rule, was, evidence: [, end] }: Finding): boolean =>
+  rule === 'cert-expired' && was !== undefined && sentence.endsWith('Unauthorized') && end?.ref.entry === example.entry && example.offset < end.ref.offset;
+
 /** The grave finding that says all that a complaint does: it took its line for the reason, gives the same reason, or tells of the end that systemd saw. */
 function repeatedBy(complaint: Complaint, findings: readonly Finding[], { lang }: RuleContext, reader: EvidenceReader): string | undefined {
   const { example, component } = complaint;
@@ -85,7 +89,7 @@ function repeatedBy(complaint: Complaint, findings: readonly Finding[], { lang }
     const over = findings.filter((one) => one.certainty === 'proved' && (one.end !== null || one.rule === 'etcd-command-failed'));
     return (
       over.find((one) => complaint.count === 1 && (beginsWith(one) || isAtItsStart(complaint, one))) ??
-      findings.find((one) => isNextLine(complaint, one)) ??
+      findings.find((one) => isNextLine(complaint, one) || wasForExpiry(complaint, one)) ??
       (isCitedWhole(complaint, over) ? over.find(({ id }) => complaint.findings.includes(id)) : undefined)
     )?.id;
   }

@@ -170,3 +170,51 @@ it('the scheduler’s old port proves nothing where the list is deprecated', asy
   expect(await page('Warning: v1 ComponentStatus is deprecated in v1.19+', ...rows)).not.toContain('WARNING');
   expect(await page(...rows)).toContain('kube-scheduler is not ready');
 });
+
+it('HAProxy’s lines are its own, whatever its frontend is called', async () => {
+  const told = await page(
+    '[ALERT]    (226) : Binding [/etc/haproxy/haproxy.cfg:9] for frontend kube-apiserver: cannot bind socket (Cannot assign requested address) for [192.0.2.200:6443]',
+  );
+  expect(told).toMatch(/haproxy/i);
+  expect(told).not.toContain('kube-apiserver reports');
+});
+
+it('a wrong hash in a join command is looked at before the token', async () => {
+  const told = await page(
+    `error execution phase preflight: couldn't validate the identity of the API Server: cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "sha256:${'ab'.repeat(32)}" are pinned`,
+  );
+  expect(told).toContain('Do next Compare the hash in the join command');
+});
+
+describe('an API server that says it is ready', () => {
+  const ready = (host: string): readonly string[] => [`root@${host}:~# kubectl get --raw /readyz`, 'ok'];
+
+  it('on another machine is not reached from the first', async () => {
+    const failed = ['root@barn-7:~# kubectl get nodes', 'Unable to connect to the server: dial tcp 192.0.2.1:6443: i/o timeout'];
+    expect(await page(...failed, ...ready('barn-1'))).toContain('The API server is ready, but was not reached');
+    expect(await page(...failed, `${PROMPT} systemctl restart kubelet`, ...ready('barn-1'))).not.toContain('is ready, but');
+  });
+
+  it('may refuse whom an administrator tries out, but no program of the control plane', async () => {
+    const tried = (user: string): readonly string[] => [
+      `${PROMPT} kubectl get secrets --as ${user}`,
+      `Error from server (Forbidden): secrets is forbidden: User "${user}" cannot list resource "secrets" in API group "" in the namespace "default"`,
+    ];
+    expect(await page(...ready('barn-1'), ...tried('builder'))).not.toContain('WARNING');
+    expect(await page(...ready('barn-1'), ...tried('system:kube-controller-manager'))).toContain('WARNING');
+  });
+});
+
+it('an expired kubeconfig is mended once its program takes the lease', async () => {
+  const session = (program: string): readonly string[] => [
+    `${PROMPT} kubeadm certs check-expiration`,
+    'CERTIFICATE                EXPIRES                  RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED',
+    'admin.conf                 Mar 03, 2027 11:39 UTC   364d            ca                      no',
+    'scheduler.conf             Mar 03, 2026 11:39 UTC   <invalid>       ca                      no',
+    `${PROMPT} kubeadm certs renew scheduler.conf`,
+    `${PROMPT} tail /var/log/${program}.log`,
+    `I0304 05:06:09.000000     518 leaderelection.go:268] successfully acquired lease kube-system/${program}`,
+  ];
+  expect(await page(...session('kube-scheduler'))).toContain('Certificate expired, at first');
+  expect(await page(...session('kube-controller-manager'))).toContain('CRITICAL');
+});

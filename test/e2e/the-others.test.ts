@@ -112,3 +112,13 @@ it('elections are read where jq has left only their time and message', async () 
   );
   expect(await page(...won)).toContain('Leader keeps changing');
 });
+
+it('a member that loses all its peers at once, and has them back at once, was away itself', async () => {
+  const log = (apart: number): readonly string[] => [
+    at(1, `I | raft: raft.node: ${OWN} elected leader ${SECOND} at term 2`),
+    ...[SECOND, THIRD].map((peer, n) => at(10 + n * apart, `I | rafthttp: peer ${peer} became inactive (message send to peer failed)`)),
+    ...[SECOND, THIRD].map((peer, n) => at(13 + n * apart, `I | rafthttp: peer ${peer} became active`)),
+  ];
+  expect(await page(...log(0))).toContain(`${OWN} lost its connection`);
+  expect(await page(...log(2))).not.toContain(`${OWN} lost its connection`);
+});

@@ -139,6 +139,8 @@ export const MACHINE_FACTS = {
     log: optional(text),
     /** it prints only the lines that a search found */
     filtered: optional(flag),
+    /** it asks in the name of another user */
+    impersonates: optional(flag),
   },
   /** a typed command writes `--force-new-cluster` into a file, or takes it out */
   'force-flag.edited': { set: flag },

@@ -126,6 +126,8 @@ export const componentOfUsage = (line: string): Component | undefined =>
 
 const CONTENT: readonly (readonly [RegExp, Component])[] = [
   ...USAGES,
+  // before those after which its frontends are called
+  [/^\[(?:ALERT|WARNING|NOTICE)\] +(?:\d{3}\/\d{6} )?\(\d+\) : /, 'haproxy'],
   // systemctl, which names whom it was to start
   [/^Failed to [a-z-]+ [\w@.-]+\.(?:service|socket): |^Job for \S+\.service failed/, 'systemd'],
   [/^etcdctl [\w ]*failed: |"msg":"etcdctl [\w ]*failed: /, 'etcdctl'],
@@ -189,7 +191,7 @@ const CONTENT: readonly (readonly [RegExp, Component])[] = [
   ],
   [OF_RUNTIME, 'containerd'],
   [writtenIn('(?:meta_)?proxier|server_linux|conntrack|bounded_frequency_runner'), 'kube-proxy'],
-  [/^\S+:\d+ \[\d\d\/\w{3}\/\d{4}:|^(?:\[\w+\] +\(\d+\) : )?Server \S+\/\S+ is (?:UP|DOWN)/, 'haproxy'],
+  [/^\S+:\d+ \[\d\d\/\w{3}\/\d{4}:|^Server \S+\/\S+ is (?:UP|DOWN)/, 'haproxy'],
 ];
 
 const mayBeOf = sieveOf(CONTENT, ([pattern]) => pattern);

@@ -33,6 +33,9 @@ function lackedBy(command: string): Pick<FactMap['command.given'], 'lacks'> {
 /** What it prints is what matches; with `-v`, nearly all. */
 const FILTERS = /(?:^|\| *)[ez]?grep (?!-\w*v)/;
 
+/** An administrator tries what somebody else may do. Who asks as a program of the control plane is after a fault. */
+const AS_ANOTHER = /\s--as[= ](?!system:(?:kube-|node:))/;
+
 const LOG_FILE = new RegExp(String.raw`^(?:tail|head|cat|less|e?grep) (?:[^|]* )?(/var/log/(?:[\w-]+/)?(?:${SERVERS})\.log)(?!\S)`);
 
 function logIn(command: string): Pick<FactMap['command.given'], 'log'> {
@@ -61,6 +64,7 @@ export function givenCommands(text: string): readonly (readonly [FactMap['comman
           ...lackedBy(command),
           ...logIn(command),
           ...(FILTERS.test(command) && { filtered: true }),
+          ...(AS_ANOTHER.test(command) && { impersonates: true }),
         },
         index,
       ] as const,

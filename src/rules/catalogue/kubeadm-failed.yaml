@@ -68,6 +68,10 @@ remediation:
   - step: { en: "Give the machine another host name, or the node another name (--node-name), then run the same command again.", zh: "更改主机名，或为节点指定其他名称（--node-name），然后重新运行同一命令。" }
     when: { needs: host-name }
     risk: none
+  - step: { en: "Compare the hash in the join command with the one that this prints on a control plane.", zh: 将 join 命令中的哈希与此命令在控制面节点上输出的哈希比对。 }
+    when: { needs: join-token, reason: { contains: pinned } }
+    command: "{shell}openssl x509 -pubkey -noout -in /etc/kubernetes/pki/ca.crt | openssl pkey -pubin -outform der | openssl dgst -sha256"
+    risk: none
   - step: { en: "See on a control plane whether the token is still there: one lasts a day.", zh: 在控制面节点上查看该 token 是否仍存在：其有效期为一天。 }
     when: { needs: join-token }
     command: kubectl -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token

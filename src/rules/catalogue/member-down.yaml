@@ -112,7 +112,7 @@ remediation:
     command: "{memberUpdate}"
     risk: medium
     riskNote: { en: A wrong address locks the member out., zh: 地址有误会使该成员无法加入。 }
-  - step: { en: "See whether the list still holds it, perhaps under an earlier address. If not, it can come back only as a new member, and only while the others have a majority without it.", zh: 查看成员列表中是否仍有它（可能是旧地址）。若没有，它只能作为新成员重新加入，且前提是其余成员在没有它的情况下仍构成多数派。 }
+  - step: { en: "See whether the list still holds it, perhaps under an earlier address. If it does and its data is gone, it has to be removed first. Either way it comes back only as a new member, and only while the others have a majority without it.", zh: 查看成员列表中是否仍有它（可能是旧地址）。若仍在列表中而数据已丢失，须先将其移除。无论哪种情况，它都只能作为新成员重新加入，且前提是其余成员在没有它的情况下仍构成多数派。 }
     when: { needs: membership }
     command: "{memberList}"
     risk: none

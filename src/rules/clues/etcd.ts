@@ -151,7 +151,7 @@ export const OF_ETCD: readonly Clue[] = [
         ? context.facts('alarm.disarmed').findLast((fact) => fact.at === null && !isBelow(fact, finding))
         : undefined,
     says: phrase('It was disarmed, and is back: no defragmentation is shown, and only that makes the file smaller.'),
-    step: phrase('See how much of each database is free. Then defragment one member after the other, and disarm the alarm again.'),
+    step: phrase('See how much of each database is free. Then compact, defragment one member after the other, and disarm the alarm again.'),
     command: '{memberStatus}',
   },
   {

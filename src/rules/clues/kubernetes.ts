@@ -1,4 +1,5 @@
 import { causeOf } from '../../model/error-words.ts';
+import type { EvidenceRef } from '../../model/evidence.ts';
 import type { Finding } from '../../model/finding.ts';
 import { messageOf } from '../../model/line-message.ts';
 import { phrase } from '../../model/phrases.ts';
@@ -7,8 +8,9 @@ import { isOfNetworkPlugin } from '../../model/static-pods.ts';
 import { epochMicros, formatTime, HOUR } from '../../model/time.ts';
 import { isSilence } from '../../timeline/client-errors.ts';
 import { RESTART } from '../../timeline/limits.ts';
-import type { RuleContext } from '../context.ts';
+import type { RuleContext, RuleFact } from '../context.ts';
 import { shortName } from '../spoken-of.ts';
+import { commandAbove } from '../origin.ts';
 import { typedIn } from '../over/session.ts';
 import { isAbove, isAmong, isBelow, type Clue } from './clue.ts';
 
@@ -22,6 +24,20 @@ const missedEtcd = ([first]: Finding['evidence'], context: RuleContext): boolean
   context
     .facts('process.failing')
     .some(({ data, evidence }) => data['needs'] === 'etcd' && evidence.some(({ ref }) => ref.entry === first?.ref.entry && ref.offset === first.ref.offset));
+
+/** An API server's word that it is ready, typed for on another machine than the one that got no connection, with no change in between. */
+function wellElsewhere(finding: Finding, [line = '']: readonly string[], context: RuleContext): RuleFact | undefined {
+  const [first] = finding.evidence;
+  if (finding.rule !== 'apiserver-unavailable' || first === undefined || finding.end !== null || !NO_CONNECTION.test(line)) return undefined;
+  const hostAt = (ref: EvidenceRef | undefined): unknown => (ref === undefined ? null : commandAbove(ref, context)?.['host']) ?? null;
+  const ready = context.facts('part.stated').findLast(({ data }) => data['part'] === 'kube-apiserver');
+  const [asker, other] = [hostAt(first.ref), hostAt(ready?.evidence[0]?.ref)];
+  const isChanged = typedIn(context).some(({ mends, ref }) => mends && ref.offset > first.ref.offset);
+  return ready?.data['standing'] === 'well' && isBelow(ready, finding) && asker !== null && other !== null && asker !== other && !isChanged ? ready : undefined;
+}
+
+/** Nothing came back, or a refusal of the network: a server that is slow takes the connection. */
+const NO_CONNECTION = /\bno route to host\b|\bdial tcp \S+ (?:i\/o timeout|connect: connection timed out)|\bwaiting for connection\b|\bConnection timed out\b/;
 
 /** What narrows a trouble of an API server, a controller, a certificate or a node down. */
 export const OF_KUBERNETES: readonly Clue[] = [
@@ -67,6 +83,15 @@ export const OF_KUBERNETES: readonly Clue[] = [
     says: phrase('With “option httpchk” and no “check-ssl”, HAProxy checks in plain HTTP, which no API server answers.'),
     step: phrase('See whether “check-ssl verify none” stands with these servers, or with their defaults.'),
     command: "{shell}grep -nE '^ *(option httpchk|http-check|(default-)?server) ' /etc/haproxy/haproxy.cfg",
+  },
+  {
+    find: wellElsewhere,
+    title: phrase('The API server is ready, but was not reached'),
+    says: phrase(
+      'Asked on another machine further down, it is ready: most likely the way from the first is blocked, or nobody holds the address that it asks.',
+    ),
+    step: phrase('See on both machines the route to the other, and the rules of the firewall.'),
+    command: '{shell}ip route get {host}; {shell}nft list ruleset || {shell}iptables -S',
   },
   {
     // kubernetes/apiserver `pkg/server/options/serving_with_loopback.go`

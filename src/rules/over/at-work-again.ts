@@ -40,6 +40,18 @@ export function cameUpBelow(finding: Finding, context: RuleContext, reader: Evid
   return isSince ? below(fact, finding, context, reader) : undefined;
 }
 
+/** The line with which a controller takes its lease, where its kubeconfig alone was listed as expired. */
+export function renewedBelow(finding: Finding, context: RuleContext, reader: EvidenceReader): EvidenceRef | undefined {
+  if (finding.rule !== 'cert-expired' || !typedIn(context).some(({ mends }) => mends)) return undefined;
+  const isOwn = ({ data }: RuleFact): boolean => {
+    const file = `${String(data['lease']).replace('kube-system/kube-', '')}.conf `;
+    return finding.evidence.every(({ ref }) => reader.text(ref)?.trimStart().startsWith(file) === true);
+  };
+  const acquired = context.facts('k8s-lease.acquired').findLast(isOwn);
+  // the log may be printed below the list, and be older
+  return (acquired?.at ?? -Infinity) > (finding.start ?? Infinity) ? below(acquired, finding, context, reader) : undefined;
+}
+
 /** The program that wrote each line of a finding; null where that is not known. */
 const deniedIn = ({ evidence }: Finding, context: RuleContext): readonly (string | null)[] =>
   evidence.map(

@@ -7,7 +7,7 @@ import { ONE_TASK } from '../../timeline/limits.ts';
 import type { RuleContext } from '../context.ts';
 import { askedAgain, betteredIn, holds, type Bettered } from './asked-again.ts';
 import { atFirst, GIVEN_AGAIN, SHOWN_LATER } from './at-first.ts';
-import { cameUpBelow, ledBelow } from './at-work-again.ts';
+import { cameUpBelow, ledBelow, renewedBelow } from './at-work-again.ts';
 import { calledRightlyBelow } from './called-rightly.ts';
 import { changedSince } from './changed-since.ts';
 import { checkedAfterwards } from './checked-afterwards.ts';
@@ -118,7 +118,7 @@ export class Outdated {
     yield [approvedBelow(finding, reader), APPROVED];
     yield [[gotFurther(finding, reader)], FURTHER];
     yield [[wellBelow(finding, reader)], SHOWN_LATER];
-    for (const way of [savedBelow, restoredBelow, startedBelow, readyBelow, ledBelow, cameUpBelow, letGoBelow, boundBelow])
+    for (const way of [savedBelow, restoredBelow, startedBelow, readyBelow, ledBelow, renewedBelow, cameUpBelow, letGoBelow, boundBelow])
       yield [[way(finding, context, reader)], SHOWN_LATER];
     const cited = finding.evidence.map(({ ref }) => ref);
     if (finding.rule === 'kubeconfig-unusable') yield [[servedBelow(cited, context, reader)], ANSWERED];

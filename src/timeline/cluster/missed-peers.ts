@@ -1,5 +1,6 @@
 import type { Derived } from '../../model/derived.ts';
 import { wasCalledOff } from '../../model/error-words.ts';
+import { maxOf, minOf } from '../../model/extremes.ts';
 import { phrase } from '../../model/phrases.ts';
 import { epochMicros, MILLISECOND } from '../../model/time.ts';
 import { MOST_CITED } from '../cite.ts';
@@ -34,6 +35,7 @@ export const missedPeersDerivation = defineDerivation({
     if (context.isCollection) return;
     const isOneLog = context.sources.filter(({ component, to }) => component === 'etcd' && to !== null).length <= 1;
     const signs = [...context.facts(SIGNS)].filter((fact): fact is Sign => fact.when !== null && fact.data.peer !== null);
+    const missed: (Missed & { readonly member: string })[] = [];
     for (const [peer, ofPeer] of groupBy(signs, ({ data }) => data.peer)) {
       if (peer === null) continue;
       const member = context.nameOf(peer);
@@ -44,14 +46,19 @@ export const missedPeersDerivation = defineDerivation({
       if (isOneLog) askIfCrashing(member, all, context);
       const told = all.findLast((one) => lengthOf(one) >= LASTING) ?? all.findLast(({ isDeclared }) => isDeclared && isOneLog);
       if (told === undefined || context.downs.some(({ data }) => data.member === member && (data.duration ?? Infinity) >= LASTING)) continue;
-      const { lost, back } = told;
+      missed.push({ ...told, member });
+    }
+    const [first] = missed;
+    const observer = first !== undefined && isOneLog && losesAllAtOnce(missed, context) ? context.memberOf(first.lost)?.name : undefined;
+    for (const told of observer === undefined ? missed : missed.slice(0, 1)) {
+      const { lost, back, member } = told;
       yield {
         type: 'member.missed',
         from: epochMicros(lost.when),
         to: epochMicros(back.when),
-        nodes: context.nodesOf([member]),
+        nodes: context.nodesOf([observer ?? member]),
         // reports have no word for a shorter time
-        data: { member, missed: Math.max(lengthOf(told), MILLISECOND) },
+        data: { member: observer ?? member, missed: Math.max(lengthOf(told), MILLISECOND) },
         evidence: [context.cite(lost, phrase('the connection to {member} breaks', { member })), context.cite(back, phrase('{member} answers', { member }))],
       };
     }
@@ -73,6 +80,13 @@ function askIfCrashing(member: string, all: readonly Missed[], context: Derivati
     evidence,
     shows: phrase('An etcd member is lost again and again'),
   });
+}
+
+/** Who loses all its peers in one moment, and has them back in another, was away itself. */
+function losesAllAtOnce(missed: readonly Missed[], { members }: DerivationContext): boolean {
+  const isAtOnce = (times: readonly number[]): boolean => maxOf(times) - minOf(times) <= AT_ONCE;
+  const peers = members.filter(({ id }) => id !== null).length - 1;
+  return missed.length >= Math.max(2, peers) && isAtOnce(missed.map(({ lost }) => lost.when)) && isAtOnce(missed.map(({ back }) => back.when));
 }
 
 const lengthOf = ({ lost, back }: Missed): number => back.when - lost.when;
