@@ -19,6 +19,7 @@ export const commandFailure = oneOf(
   'other-api',
   'usage',
   'no-endpoints',
+  'no-ca',
   'own-timeout',
   'other',
 );

@@ -39,8 +39,8 @@ const BOXED = /^\xe2\x94\x82 ((?:(?!\xe2\x94\x82).)*?)(?: \xe2\x94\x82\s*| \s?)$
 const BARRED = /^\xe2\x94\x82(?: |$)(?!.*\xe2\x94\x82)/;
 /** What a pager leaves on the screen around the lines of a file. */
 const PAGER = /^(?:lines \d+-\d+(?:\/\d+)?(?: \(END\)| \d+%)?|\(END\)|~|--More--(?:\(\d+%\))?)\s*$/;
-/** Each line in backticks, as people mark code where no fence is. */
-const TICKED = /^[ \t]*`([^`]*)`\s*$/;
+/** Each line in backticks, as people mark code where no fence is, also in a list. */
+const TICKED = /^[ \t]*(?:[-*] +)?`([^`]*)`\s*$/;
 /** Notes for a shell keep a command's output as comments below it: the head of a unit's status or of a table, a node's condition, a check of Talos, a program's error. */
 const COMMENTED =
   /^# *(?:(?:\S+ )?[\w.-]+\[\d+\]: (?:[Ee]rror:|[EF]\d{4}) |\u00e2\u0097\u008f | +Active: |[A-Z][A-Z-]+ {2,}[A-Z][A-Z-]+|Ready {2,}(?:False|Unknown) |\s*\* [\d.]+: service ")/;

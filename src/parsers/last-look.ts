@@ -255,6 +255,9 @@ const BAD_END = /^(?:timed? ?out|aborted|killed|failed|failure|segmentation faul
 
 const endsBadly = (line: string, text: string, offset: number, end: number): boolean => offset > 0 && BAD_END.test(line) && text.slice(end).trim() === '';
 
+/** kubeadm prints this right below the error with which it ends, in whatever words; a line in brackets is the last of its checks. */
+const KUBEADM_FOOTER = /^\r?\nTo see the stack trace of this error/;
+
 /** Whether a line belongs to a value that klog set in below its record: that was read, with its time. */
 function isOfValue(text: string, offset: number): boolean {
   if (text[offset] !== '\t') return false;
@@ -328,6 +331,7 @@ export function troubleIn(head: Uint8Array, isEnd = false): readonly Troubled[] 
       isState(own) ||
       NONE_LISTED.test(own) ||
       isLast ||
+      (few && KUBEADM_FOOTER.test(text.slice(end, end + LONGEST)) && !/^\s*\[/.test(own)) ||
       (few && ILL.test(WARNED.exec(own)?.[1] ?? '')) ||
       (few && (RESTARTED.test(own) || CUT_ERROR.test(own)));
     // a wrapped line may begin with a path, or end with a comma, as source does

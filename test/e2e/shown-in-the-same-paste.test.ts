@@ -218,3 +218,34 @@ it('an expired kubeconfig is mended once its program takes the lease', async () 
   expect(await page(...session('kube-scheduler'))).toContain('Certificate expired, at first');
   expect(await page(...session('kube-controller-manager'))).toContain('CRITICAL');
 });
+
+describe('the health of etcd in its old form', () => {
+  const well = (n: number): string => `member a1b2c3d4e5f6000${n} is healthy: got healthy result from https://192.0.2.${n}:2379`;
+
+  it('is not gainsaid by a call without the authority, which is told', async () => {
+    const told = await page(
+      `${PROMPT} etcdctl --ca-file=/etc/etcd/ca.pem cluster-health`,
+      well(1),
+      'cluster is healthy',
+      `${PROMPT} etcdctl cluster-health`,
+      'failed to check the health of member a1b2c3d4e5f60001 on https://192.0.2.1:2379: Get https://192.0.2.1:2379/health: x509: certificate signed by unknown authority',
+      'member a1b2c3d4e5f60001 is unreachable: [https://192.0.2.1:2379] are all unreachable',
+      'cluster is unavailable',
+    );
+    expect(told).toMatch(/NOTHING SERIOUS FOUND.*it was not given etcd's authority/);
+  });
+
+  it('counts a member whose line has the verdict run on to it', async () => {
+    const gone = 'member a1b2c3d4e5f60003 is unreachable: [https://192.0.2.3:2379] are all unreachable';
+    expect(await page(gone, well(1), `${well(2)}cluster is degraded`)).toContain('2 of 3 members healthy');
+  });
+});
+
+it('what stands above kubeadm’s last line is its error, in whatever words', async () => {
+  const told = await page(`${PROMPT} kubeadm init`, 'the barn door must be of oak', 'To see the stack trace of this error execute with --v=5 or higher');
+  expect(told).toContain('the barn door must be of oak');
+});
+
+it('errors are read as the items of a list, each in backticks', async () => {
+  expect(await page('- `etcd is waiting to join the cluster`', '- `error adding member: etcdserver: Peer URLs already exists`')).toMatch(/WARNING.*Peer URLs/);
+});

@@ -2,7 +2,7 @@ id: etcd-command-failed
 status: stable
 severity:
   - { when: { over: true }, is: info }
-  - { when: { why: [too-early, usage, other-api, not-leader, no-learner, no-endpoints, compacted, future, account] }, is: info }
+  - { when: { why: [too-early, usage, other-api, not-leader, no-learner, no-endpoints, no-ca, compacted, future, account] }, is: info }
   - { is: warning }
 title: { en: etcd refused a command, zh: etcd 拒绝了一条命令 }
 description:
@@ -21,7 +21,7 @@ finding:
   titles:
     - { when: { why: own-timeout }, is: { en: etcdctl stopped waiting for a defragmentation, zh: etcdctl 未等到碎片整理完成 } }
     - { when: { over: true }, is: { en: "A command to etcd failed, and a later one succeeded", zh: 对 etcd 的命令曾失败，之后已成功 } }
-    - { when: { why: [usage, other-api, no-endpoints] }, is: { en: etcdctl was called wrongly, zh: etcdctl 的用法有误 } }
+    - { when: { why: [usage, other-api, no-endpoints, no-ca] }, is: { en: etcdctl was called wrongly, zh: etcdctl 的用法有误 } }
     - { when: { why: [compacted, future] }, is: { en: A command named a revision that etcd does not hold, zh: 命令指定的 revision 不在 etcd 中 } }
     - { when: { why: [too-early, not-promoted] }, is: { en: A learner has not caught up yet, zh: learner 尚未追上 leader } }
     - { when: { why: [members-down, not-started, one-learner, listed, not-listed] }, is: { en: etcd refused a change of its members, zh: etcd 拒绝了成员变更 } }
@@ -36,6 +36,7 @@ finding:
       too-early: { en: "the learner has not caught up with the leader yet. That is normal just after it was added; if it stays so for minutes, its etcd does not run or does not reach the others", zh: learner 尚未追上 leader。刚添加时这是正常的；若持续数分钟，说明其 etcd 未运行或连不上其他成员 }
       not-promoted: { en: "at every attempt so far the learner had not caught up with the leader. If that goes on, its etcd does not run, does not reach the others, or is slow. The quorum is not touched", zh: 至今每次尝试时 learner 都未追上 leader。若持续如此，说明其 etcd 未运行、连不上其他成员，或过慢。多数派不受影响 }
       one-learner: { en: "the cluster has a learner already, and takes one at a time. That attempt changed nothing", zh: 集群已有一个 learner，而同一时间只接受一个。该次尝试未作任何变更 }
+      no-ca: { en: "it was not given etcd's authority (--cacert, or --ca-file), with which another call in the same text is answered", zh: 未指定 etcd 的 CA（--cacert 或 --ca-file）；同一文本中另一次带 CA 的调用得到了应答 }
       no-learner: { en: that member has its vote already, zh: 该成员已有投票权 }
       listed: { en: "the member list holds that peer address already, from an earlier member or attempt. That attempt changed nothing", zh: 成员列表中已有该 peer 地址，来自先前的成员或尝试。该次尝试未作任何变更 }
       not-listed: { en: "the cluster has no member of that id; it takes the hexadecimal id from the member list, not a name. That attempt changed nothing", zh: 集群中没有该 ID 的成员；应使用成员列表中的十六进制 ID 而非名称。该次尝试未作任何变更 }
@@ -83,7 +84,7 @@ remediation:
     command: "{memberDetails}"
     risk: none
   - step: { en: "Ask again with --endpoints and the certificates, as in the command that worked.", zh: 像成功的那条命令一样，带上 --endpoints 与证书重新执行。 }
-    when: { why: no-endpoints, over: false }
+    when: { why: [no-endpoints, no-ca], over: false }
     command: "{memberList}"
     risk: none
   - step: { en: "See which users and roles etcd has (etcdctl user list, role list). Where the client shows a certificate, its common name is taken for the user.", zh: 查看 etcd 现有的用户与角色（etcdctl user list、role list）。若客户端出示了证书，其 CN 会被当作用户名。 }

@@ -9,7 +9,7 @@ import { defineDerivation, type DerivationContext, type TimedFact } from '../der
 import { groupBy } from '../group.ts';
 import { A_DAY, SEASON, YEAR } from '../limits.ts';
 import { Groups, toldOf, type Told } from '../told.ts';
-import { failedHandshakes, UNREAD } from './handshakes.ts';
+import { callsWithoutAuthority, failedHandshakes, UNREAD } from './handshakes.ts';
 import { CertificatePlaces, certificateKey } from './places.ts';
 
 interface Known {
@@ -50,8 +50,8 @@ export const certificatesDerivation = defineDerivation({
     'endpoint.health',
     'endpoint.status',
   ],
-  gives: ['certificate.validity', 'tls.failing'],
-  derive: (context) => withLastEnds([...judged(context)]),
+  gives: ['certificate.validity', 'tls.failing', 'etcd.command-failed'],
+  derive: (context) => [...withLastEnds([...judged(context)]), ...callsWithoutAuthority(context)],
 });
 
 function* judged(context: DerivationContext): Generator<Derived<'certificate.validity' | 'tls.failing'>> {

@@ -8,7 +8,7 @@ import { KUBELET_PORT } from '../../model/meanings/words.ts';
 import { phrase } from '../../model/phrases.ts';
 import type { EpochMicros } from '../../model/time.ts';
 import { Addresses } from '../addresses.ts';
-import type { DerivationContext } from '../derivation.ts';
+import type { DerivationContext, TimedFact } from '../derivation.ts';
 import { hostOf, isLoopback } from '../identity/addresses.ts';
 import { staysOpen } from '../lasting.ts';
 import { BACK_OFF, ONE_TASK, OUTLIVED, RESTART, TOLD_BY_ALL } from '../limits.ts';
@@ -81,8 +81,7 @@ export function* failedHandshakes(
     toApiServer ??= linesToApiServer(context);
     const { reason, error, remote, notAfter, verifierClock, other, server } = fact.data;
     const host = remote?.replace(/:\d+$/, '') ?? null;
-    // another call from there had the right authority: this one lacked it
-    if (reason === 'unknown-authority' && other === 'server' && host !== null && trusted.has(`${fact.ref.entry} ${host}`)) continue;
+    if (lackedAuthority(fact, trusted)) continue;
     // an alert from the other side ("remote error") is about the certificate this side showed
     // nor does who speaks plain text show one
     const owner = host === null || reason === 'plain-text' || /\bremote error: /.test(error) ? null : context.memberByText(host);
@@ -236,6 +235,20 @@ function* judgedByKubeadm(
     const why = phrase('kubeadm ends: {reason}', { reason: errorWords(fact.data.error ?? '') });
     yield { reason, nodes: context.nodesOfFact(fact), evidence: [context.cite(fact, why)] };
   }
+}
+
+/** Another call in that text had the right authority: this one lacked it. */
+const lackedAuthority = ({ ref, data: { reason, other, remote } }: TimedFact<'tls.rejected'>, trusted: ReadonlySet<string>): boolean =>
+  reason === 'unknown-authority' && other === 'server' && remote !== null && trusted.has(`${ref.entry} ${remote.replace(/:\d+$/, '')}`);
+
+/** Calls of etcdctl that did not trust an etcd which others in the same text did: whoever pasted their errors asks about them. */
+export function* callsWithoutAuthority(context: DerivationContext): Generator<Derived<'etcd.command-failed'>> {
+  const trusted = trustedElsewhere(context);
+  const refused = trusted.size === 0 ? [] : [...context.facts(['tls.rejected'])];
+  const first = refused.find((fact) => fact.component === 'etcdctl' && lackedAuthority(fact, trusted));
+  if (first === undefined) return;
+  const data = { command: null, why: 'no-ca', error: null, over: false } as const;
+  yield { type: 'etcd.command-failed', from: first.when, to: null, nodes: [], data, evidence: [context.cite(first, errorWords(first.data.error))] };
 }
 
 /** The endpoints that answered etcdctl other than in plain HTTP, by the file that shows it. */
