@@ -156,5 +156,6 @@ export const FAULT_PHRASES = {
   'The API server is ready, but was not reached': 'API server 已就绪，但未能连接到它',
   'Asked on another machine further down, it is ready: most likely the way from the first is blocked, or nobody holds the address that it asks.':
     '后文在另一台机器上访问时它是就绪的：很可能是从前一台机器出发的路径不通，或它访问的地址无人持有。',
-  'See on both machines the route to the other, and the rules of the firewall.': '在两台机器上分别查看到对方的路由和防火墙规则。',
+  'See the route to that address on the machine that asked, and the rules of the firewall on both.':
+    '在发起访问的机器上查看到该地址的路由，并在两台机器上查看防火墙规则。',
 } as const;

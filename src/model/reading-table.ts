@@ -273,7 +273,7 @@ export const READINGS: readonly Reading[] = [
     of: API,
     means: {
       en: 'The API server gave no answer in time: it is overloaded, waits for a slow etcd, or is not reached. The program that complains is not at fault.',
-      zh: 'API server 未按时应答：负载过高、在等待缓慢的 etcd，或网络不通。问题不在报错的一方。',
+      zh: 'API server 未按时应答：负载过高、在等待缓慢的 etcd，或网络不通。问题不在报错的程序。',
     },
   },
   {

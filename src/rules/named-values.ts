@@ -51,7 +51,9 @@ function atAsked(command: string, lines: readonly string[]): string {
   const [, host = '', port = ''] = lines.map((line) => /^(\S+):(\d+)$/.exec(askedAt(messageOf(line)) ?? '')).find((asked) => asked !== null) ?? [];
   const name = shellWord(host);
   if (name === null) return atUnnamed(command, lines);
-  const named = command.replace('-connect <HOST>:', () => `-connect ${name}:`);
+  const named = command
+    .replace('-connect <HOST>:', () => `-connect ${name}:`)
+    .replace('route get <HOST>', (open) => (/^[\d.]+$/.test(host) ? `route get ${name}` : open));
   // a loopback address is that of the machine which the command names already
   if (named.includes(`-connect ${name}:$port`) || (named.includes(':$port') && !isLoopback(host)))
     return named.replace(/\bfor port in [\d ]+; do (.*); done$/, (_, look: string) => look.replace(/\S+:\$port/, () => `${name}:${port}`));

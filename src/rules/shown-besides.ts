@@ -5,6 +5,7 @@ import { OF_ETCD } from './clues/etcd.ts';
 import { OF_KUBERNETES } from './clues/kubernetes.ts';
 import { OF_MACHINE } from './clues/machine.ts';
 import type { RuleContext } from './context.ts';
+import { withNames } from './named-values.ts';
 import { withRemark } from './with-remark.ts';
 
 /** The first that is found counts. */
@@ -19,7 +20,8 @@ export function withClue(finding: Finding, cited: readonly string[], context: Ru
     if (fact === undefined || shown === undefined) continue;
     const says = typeof clue.says === 'function' ? clue.says(fact.data) : clue.says;
     const more = isAmong(shown, finding.evidence) ? [] : [{ ...shown, why: phrase('it says so') }];
-    return withRemark({ ...finding, evidence: [...finding.evidence, ...more] }, { ...clue, says }, context);
+    const told = withRemark({ ...finding, evidence: [...finding.evidence, ...more] }, { ...clue, says }, context);
+    return { ...told, remediation: [...withNames(told.remediation.slice(0, 1), cited), ...finding.remediation] };
   }
   return finding;
 }

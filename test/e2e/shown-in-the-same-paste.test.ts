@@ -191,7 +191,7 @@ describe('an API server that says it is ready', () => {
 
   it('on another machine is not reached from the first', async () => {
     const failed = ['root@barn-7:~# kubectl get nodes', 'Unable to connect to the server: dial tcp 192.0.2.1:6443: i/o timeout'];
-    expect(await page(...failed, ...ready('barn-1'))).toContain('The API server is ready, but was not reached');
+    expect(await page(...failed, ...ready('barn-1'))).toMatch(/The API server is ready, but was not reached.*ip route get 192\.0\.2\.1;/);
     expect(await page(...failed, `${PROMPT} systemctl restart kubelet`, ...ready('barn-1'))).not.toContain('is ready, but');
   });
 

@@ -90,7 +90,7 @@ export const OF_KUBERNETES: readonly Clue[] = [
     says: phrase(
       'Asked on another machine further down, it is ready: most likely the way from the first is blocked, or nobody holds the address that it asks.',
     ),
-    step: phrase('See on both machines the route to the other, and the rules of the firewall.'),
+    step: phrase('See the route to that address on the machine that asked, and the rules of the firewall on both.'),
     command: '{shell}ip route get {host}; {shell}nft list ruleset || {shell}iptables -S',
   },
   {
