@@ -23,7 +23,7 @@ const NONE: Contradiction['data'] = { ids: null, address: null, restarted: null,
  */
 export const memberListsDerivation = defineDerivation({
   id: 'member-lists',
-  reads: ['command.given', 'member.listed', 'member.change-rejected', 'raft.configuration', 'command.given', 'force-flag.edited'],
+  reads: ['command.given', 'member.listed', 'member.change-rejected', 'raft.configuration', 'force-flag.edited'],
   gives: ['cluster.lists-contradict', 'cluster.id-mismatch'],
   *derive(context): Iterable<Contradiction | Derived<'cluster.id-mismatch'>> {
     for (const answer of answers(context)) yield* [...sharedAddresses(answer, context), ...sharedNames(answer, context)];
