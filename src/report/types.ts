@@ -54,7 +54,7 @@ export interface ReportBundle {
 /** How things stood when the evidence ends. */
 export interface ReportNow {
   readonly text: string;
-  /** all that is grave has ended: a line shows so (`over`), or it was not seen for long (`ceased`); else absent */
+  /** all that is grave has ended: a line shows so (`over`), it was not seen for long (`ceased`), or perhaps, after a change (`mended`); else absent */
   readonly past?: 'over' | 'ceased' | 'mended';
   /** number of healthy members; null when nothing tells of any */
   readonly healthy: number | null;
